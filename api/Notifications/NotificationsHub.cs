@@ -24,7 +24,7 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
     {
         if (
             !NotificationIds.IsValid(id ?? "")
-            || await User.MarkNotificationAsync(id!, mark, device: null) is NotificationStatus.Unknown
+            || await User.MarkNotificationAsync(id!, mark) is NotificationStatus.Unknown
         )
         {
             throw HubProblems.CreateException(PushProblems.NotificationUnknown);

@@ -122,7 +122,7 @@ internal sealed partial class PushQueueGrain(
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private static DeliveryKey GetDeliveryKey(DueDelivery due) =>
-        new(due.Delivery.User, due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
+        new(due.Delivery.User, due.Delivery.Notification, due.Delivery.Device);
 
     private async Task RunSendLoopAsync()
     {
@@ -325,5 +325,5 @@ internal sealed partial class PushQueueGrain(
     )]
     private partial void LogDatabaseFailure(Exception exception, string origin, int part);
 
-    private readonly record struct DeliveryKey(string User, string Notification, string Device, DeliveryKind Kind);
+    private readonly record struct DeliveryKey(string User, string Notification, string Device);
 }

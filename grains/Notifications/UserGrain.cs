@@ -29,7 +29,7 @@ internal sealed class UserGrain(
 
     private List<StoredDevice> Devices => state.State.Devices;
 
-    private UserInbox Inbox => field ??= new(UserId, notifications, deliveries, messages, GrainFactory, time, logger);
+    private UserInbox Inbox => field ??= new(UserId, notifications, messages, GrainFactory, time, logger);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -214,14 +214,10 @@ internal sealed class UserGrain(
         return page;
     }
 
-    public async Task<NotificationStatus> MarkNotificationAsync(
-        string notification,
-        NotificationMark mark,
-        string? device
-    )
+    public async Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark)
     {
         await RecordActivityIfStoredAsync();
-        return await Inbox.MarkAsync(state.State, notification, mark, device);
+        return await Inbox.MarkAsync(notification, mark);
     }
 
     public async Task<NotificationStatus> MarkShownAsync(string notification, string device)

@@ -60,7 +60,15 @@ internal sealed record MessageProgressResponse(
 }
 
 /// <summary>The number of a message's deliveries in each state.</summary>
-internal sealed record PushDeliveryCounts(long Pending, long Retrying, long Sent, long Failed, long Expired, long Gone)
+internal sealed record PushDeliveryCounts(
+    long Pending,
+    long Retrying,
+    long Sent,
+    long Failed,
+    long Expired,
+    long Gone,
+    long Read
+)
 {
     public static PushDeliveryCounts Create(ImmutableArray<DeliveryCount> counts)
     {
@@ -70,7 +78,8 @@ internal sealed record PushDeliveryCounts(long Pending, long Retrying, long Sent
             Count(DeliveryState.Sent),
             Count(DeliveryState.Failed),
             Count(DeliveryState.Expired),
-            Count(DeliveryState.Gone)
+            Count(DeliveryState.Gone),
+            Count(DeliveryState.Read)
         );
 
         long Count(DeliveryState state) => counts.Where(entry => entry.State == state).Sum(entry => entry.Count);

@@ -25,14 +25,14 @@ internal static class NotificationListEndpoints
             )
             .WithMarkingConventions()
             .WithName("acknowledgeNotification")
-            .WithSummary("Marks a notification as read and removes it from the user's other devices.");
+            .WithSummary("Marks a notification as read, and cancels its waiting deliveries.");
         marks
             .MapPost("forget", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Forgotten)
             )
             .WithMarkingConventions()
             .WithName("forgetNotification")
-            .WithSummary("Dismisses a notification, which removes it from the user's list and other devices.");
+            .WithSummary("Dismisses a notification, which removes it from the user's list.");
         marks
             .MapPost("shown", MarkShownAsync)
             .WithMarkingConventions()
@@ -109,9 +109,7 @@ internal static class NotificationListEndpoints
             return PushProblems.NotificationUnknown.ToResult();
         }
 
-        var status = await grains
-            .GetCurrentUserGrain(http)
-            .MarkNotificationAsync(id, mark, http.GetUserCaller().Device);
+        var status = await grains.GetCurrentUserGrain(http).MarkNotificationAsync(id, mark);
         return PushProblems.ToResult(status, PushProblems.NotificationUnknown);
     }
 

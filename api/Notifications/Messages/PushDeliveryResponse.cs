@@ -4,8 +4,8 @@ namespace Actors.Api.Notifications;
 
 /// <summary>The delivery of a notification to one device.</summary>
 /// <param name="State">
-/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c> (the device was
-/// unsubscribed, removed or switched off).
+/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c>, <c>gone</c> (the device was
+/// unsubscribed, removed or switched off) or <c>read</c> (the user read the notification before it was sent).
 /// </param>
 /// <param name="Attempts">The number of delivery attempts.</param>
 /// <param name="LastStatus">

@@ -42,14 +42,14 @@ internal static class SampleDeviceEndpoint
         string verb
     )
     {
-        var (user, device) = await OpenAsync(store, grains, key, http.RequestAborted);
+        var (user, _) = await OpenAsync(store, grains, key, http.RequestAborted);
         if (!NotificationIds.IsValid(id) || verb is not ("ack" or "forget"))
         {
             throw new ProblemException(Problem.NotFound);
         }
 
         var mark = verb is "ack" ? NotificationMark.Acknowledged : NotificationMark.Forgotten;
-        await user.MarkNotificationAsync(id, mark, device);
+        await user.MarkNotificationAsync(id, mark);
         return Results.Redirect(PathPrefix + key);
     }
 

@@ -16,9 +16,12 @@ public enum DeliveryState
     /// <summary>The delivery failed permanently and is not retried.</summary>
     Failed = 3,
 
-    /// <summary>The delivery was abandoned, because its time ran out, or it was read, muted, replaced or stopped.</summary>
+    /// <summary>The delivery was abandoned, because its time ran out, or it was muted, replaced or stopped.</summary>
     Expired = 4,
 
     /// <summary>The subscription ended, or the device was removed or switched off.</summary>
     Gone = 5,
+
+    /// <summary>The user read or dismissed the notification before this delivery was made. It is no failure.</summary>
+    Read = 6,
 }

@@ -96,12 +96,9 @@ public interface IUserGrain : IWatchedGrain
     [Alias("list"), Idempotent]
     Task<NotificationPage> ListNotificationsAsync(ListNotifications command);
 
-    /// <summary>
-    /// Marks a notification as read or dismissed, and removes it from the user's other devices and open pages.
-    /// </summary>
-    /// <param name="device">The device on which the user acted, or null if the request came from a page.</param>
+    /// <summary>Marks a notification as read or dismissed, ends its waiting deliveries and updates open pages.</summary>
     [Alias("mark"), Idempotent]
-    Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark, string? device);
+    Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark);
 
     /// <summary>Records that a device has displayed a notification. Repeated calls keep the first timestamp.</summary>
     [Alias("shown"), Idempotent]

@@ -90,16 +90,13 @@ internal sealed partial class DeliveryAttempts(
     {
         var delivery = due.Delivery;
         var content = NotificationContentCodec.Decode(due.Content);
-        var isRemoval = delivery.Kind is DeliveryKind.Remove;
         return new PushMessage(
             new Uri(delivery.Target.Endpoint),
             delivery.Target.P256dh.ToArray(),
             delivery.Target.Auth.ToArray(),
-            isRemoval
-                ? PushPayload.CreateRemovePayload(delivery.Notification)
-                : PushPayload.CreateShowPayload(delivery.Notification, due.SentAt, content, due.Topic),
+            PushPayload.CreateShowPayload(delivery.Notification, due.SentAt, content, due.Topic),
             DeliveryRules.GetTtlSeconds(content, delivery, now),
-            isRemoval ? null : content.Urgency.ToText(),
+            content.Urgency.ToText(),
             TopicHeader.Create(delivery, content)
         );
     }
@@ -113,8 +110,7 @@ internal sealed partial class DeliveryAttempts(
         var delivery = due.Delivery;
         var now = time.GetUtcNow();
         var hasWaited = delivery.DueAt > delivery.QueuedAt || now - delivery.QueuedAt > s_onTime;
-        var isForUser = delivery is { Kind: DeliveryKind.Show, User: not PublicDeviceStore.NoUser };
-        if (!hasWaited || !isForUser || now >= delivery.ExpiresAt)
+        if (!hasWaited || delivery.User is PublicDeviceStore.NoUser || now >= delivery.ExpiresAt)
         {
             return now;
         }

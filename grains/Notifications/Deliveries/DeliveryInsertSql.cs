@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 internal static class DeliveryInsertSql
 {
     private const string Columns =
-        "notification text, device text, kind smallint, user_id text, message text, priority smallint, "
+        "notification text, device text, user_id text, message text, priority smallint, "
         + "origin text, part smallint, endpoint text, "
         + "p256dh bytea, auth bytea, queued bigint, due bigint, expires bigint";
 
@@ -12,9 +12,9 @@ internal static class DeliveryInsertSql
     /// <param name="condition">A SQL condition. If it is false, no rows are inserted.</param>
     public static string BuildInsertSql(Tables tables, string condition) =>
         $"""
-            INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part,
+            INSERT INTO push_delivery (notification, device, user_id, message, priority, origin, part,
                 endpoint, p256dh, auth, queued, due, expires)
-              SELECT notification, device, kind, user_id, message, priority, origin, part,
+              SELECT notification, device, user_id, message, priority, origin, part,
                 endpoint, p256dh, auth, queued, due, expires
               FROM {tables.JsonRowsSql("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
             """;
@@ -25,7 +25,6 @@ internal static class DeliveryInsertSql
             {
                 notification = delivery.Notification,
                 device = delivery.Device,
-                kind = delivery.Kind,
                 user_id = delivery.User,
                 message = delivery.Message,
                 priority = delivery.Priority,

@@ -71,10 +71,10 @@ internal static class DeliveryOutcomes
         {
             _ when info.Shown is not null => (PushFate.Shown, info.Shown),
             DeliveryState.Sent => (PushFate.Sent, info.LastAttempt),
+            DeliveryState.Read => (PushFate.AlreadyRead, readAt),
             DeliveryState.Gone => (PushFate.Unsubscribed, info.LastAttempt),
             DeliveryState.Failed => (PushFate.Refused, info.LastAttempt),
             _ when info.LastStatus is 401 or 403 => (PushFate.KeysRefused, info.LastAttempt),
-            DeliveryState.Expired when readAt < delivery.ExpiresAt => (PushFate.AlreadyRead, readAt),
             DeliveryState.Expired when isHeldUntilExpiry => (PushFate.ExpiredInQuietHours, delivery.ExpiresAt),
             DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.ExpiresAt),
             DeliveryState.Retrying => (PushFate.Retrying, delivery.DueAt),

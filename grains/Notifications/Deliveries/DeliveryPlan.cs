@@ -36,7 +36,6 @@ internal static class DeliveryPlan
                 command.Id,
                 user,
                 device.Id,
-                DeliveryKind.Show,
                 command.Message,
                 priority,
                 GetTarget(user, device),
@@ -88,7 +87,6 @@ internal static class DeliveryPlan
             notification,
             user,
             device.Id,
-            DeliveryKind.Show,
             notification,
             DeliveryPriority.Direct,
             GetTarget(user, device),
@@ -96,39 +94,6 @@ internal static class DeliveryPlan
             now,
             now + TimeSpan.FromHours(1)
         );
-
-    /// <summary>
-    /// Creates the deliveries that remove a notification from the user's devices, except the device on which the user
-    /// read or dismissed it.
-    /// </summary>
-    public static ImmutableArray<QueuedDelivery> CreateRemovalDeliveries(
-        string user,
-        UserState state,
-        string notification,
-        IReadOnlyList<DeliveryInfo> sent,
-        string? actingDevice,
-        TimeSpan giveUpAfter,
-        DateTimeOffset now
-    ) =>
-        [
-            .. from delivery in sent
-            where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
-            let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
-            where
-                device is { IsOff: false } && DeliveryRules.AllowsSilentPush(device.Subscription.Endpoint, device.Label)
-            select new QueuedDelivery(
-                notification,
-                user,
-                device.Id,
-                DeliveryKind.Remove,
-                NotificationIds.GetMessageId(notification),
-                DeliveryPriority.Direct,
-                GetTarget(user, device),
-                now,
-                now,
-                now + giveUpAfter
-            ),
-        ];
 
     /// <summary>Returns when the deliveries of a message are given up.</summary>
     public static DateTimeOffset GetExpiry(NotificationContent content, DateTimeOffset due, TimeSpan giveUpAfter)

@@ -3,7 +3,7 @@ namespace Actors.Notifications;
 /// <summary>The priority of a delivery. Lower values go first. The values are persisted: do not renumber.</summary>
 public enum DeliveryPriority
 {
-    /// <summary>For a message to a single user, and for removing a displayed notification.</summary>
+    /// <summary>For a message to a single user.</summary>
     Direct = 0,
 
     /// <summary>For a message to a list of users or a group.</summary>

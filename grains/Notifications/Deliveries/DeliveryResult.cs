@@ -11,7 +11,6 @@ internal sealed record DeliveryResult(
     string Notification,
     string User,
     string Device,
-    DeliveryKind Kind,
     DeliveryState State,
     bool WasAttempted,
     int Status,

@@ -32,15 +32,6 @@ internal static class DeliveryRules
     }
 
     /// <summary>
-    /// Returns whether a device can safely receive silent messages, which display no notification. Safari cancels the
-    /// subscription after three silent messages, and Firefox after about sixteen.
-    /// </summary>
-    /// <param name="label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
-    public static bool AllowsSilentPush(string endpoint, string label) =>
-        label.Split(',')[0] is not ("Firefox" or "Safari")
-        && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
-
-    /// <summary>
     /// Returns the delay before a retry, using exponential backoff. The delay is multiplied by a random factor from 0.5
     /// to 1, so that deliveries that failed together are not retried together.
     /// </summary>
@@ -94,7 +85,6 @@ internal static class DeliveryRules
                 delivery.Notification,
                 delivery.User,
                 delivery.Device,
-                delivery.Kind,
                 state,
                 WasAttempted: false,
                 Status: 0,
@@ -136,7 +126,6 @@ internal static class DeliveryRules
                 delivery.Notification,
                 delivery.User,
                 delivery.Device,
-                delivery.Kind,
                 state,
                 response.Kind is not PushAnswerKind.Forbidden,
                 response.Status,
@@ -149,11 +138,6 @@ internal static class DeliveryRules
     /// <summary>Returns the value of the TTL header: the remaining lifetime of the delivery, in seconds.</summary>
     public static int GetTtlSeconds(NotificationContent content, QueuedDelivery delivery, DateTimeOffset now)
     {
-        if (delivery.Kind is DeliveryKind.Remove)
-        {
-            return (int)Math.Max(0, (delivery.ExpiresAt - now).TotalSeconds);
-        }
-
         var remaining = content.Ttl == 0 ? 0 : Math.Max(1, content.Ttl - (now - delivery.QueuedAt).TotalSeconds);
         if (content.ValidTo is { } validTo)
         {

@@ -4,7 +4,7 @@ using Actors.Webhooks;
 namespace Actors.Notifications;
 
 /// <summary>
-/// The outbox of push deliveries and their results. A delivery is identified by notification, device and kind.
+/// The outbox of push deliveries and their results. A delivery is identified by notification and device.
 /// </summary>
 /// <remarks>
 /// No index starts with the notification (ADR 184). A query for one must also name its message or its user.
@@ -41,11 +41,10 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
             due = due.AddRange(
                 await tables.ListAsync(
                     $"""
-                    SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
+                    SELECT d.notification, d.user_id, d.device, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
                       m.due AS sent_at, m.audience, m.topic_name, m.stopped,
-                      CASE WHEN m.stopped AND d.kind = {(int)DeliveryKind.Show} THEN d.queued ELSE d.expires END
-                        AS expires
+                      CASE WHEN m.stopped THEN d.queued ELSE d.expires END AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
                     WHERE {s_inQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
@@ -135,7 +134,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
     )
     {
         const string ResultColumns =
-            "id text, of_message text, to_user text, to_device text, what smallint, new_state smallint, "
+            "id text, of_message text, to_user text, to_device text, new_state smallint, "
             + "attempt integer, status integer, at bigint, next bigint, reason text";
         var rows = tables.JsonRowsSql("@results", ResultColumns);
         var updatePublicDevices = hasPublicDevices ? PublicDeviceStore.BuildResultsSql(rows) : "";
@@ -146,7 +145,6 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
                 of_message = NotificationIds.GetMessageId(result.Notification),
                 to_user = result.User,
                 to_device = result.Device,
-                what = result.Kind,
                 new_state = result.State,
                 attempt = result.WasAttempted ? 1 : 0,
                 status = result.Status,
@@ -162,7 +160,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
               last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE coalesce(item.reason, last_reason) END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
             FROM {rows}
-            WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device AND kind = item.what
+            WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device
               AND notification = item.id AND {IsWaitingSql};
             {updatePublicDevices}
             """,
@@ -175,9 +173,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         );
     }
 
-    /// <summary>
-    /// Returns a notification's deliveries of kind <see cref="DeliveryKind.Show"/>, ordered by device ID.
-    /// </summary>
+    /// <summary>Returns a notification's deliveries, ordered by device ID.</summary>
     /// <param name="user">Its recipient, if known. Otherwise the query reads the index of the whole message.</param>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
         string notification,
@@ -189,7 +185,6 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
             $"""
             SELECT {InfoColumns} FROM push_delivery
             WHERE message = @message {(user is null ? "" : "AND user_id = @user")} AND notification = @notification
-              AND kind = {(int)DeliveryKind.Show}
             ORDER BY user_id, device LIMIT @limit
             """,
             new
@@ -203,10 +198,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
             cancellationToken
         );
 
-    /// <summary>
-    /// Counts a message's deliveries of kind <see cref="DeliveryKind.Show"/> in each state. States without deliveries
-    /// are omitted.
-    /// </summary>
+    /// <summary>Counts a message's deliveries in each state. States without deliveries are omitted.</summary>
     internal ValueTask<ImmutableArray<DeliveryCount>> CountByStateAsync(
         string message,
         CancellationToken cancellationToken
@@ -214,7 +206,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         tables.ListAsync<DeliveryCount>(
             $"""
             SELECT state, count(*) AS count FROM push_delivery
-            WHERE message = @message AND kind = {(int)DeliveryKind.Show} GROUP BY state ORDER BY state
+            WHERE message = @message GROUP BY state ORDER BY state
             """,
             new { message },
             cancellationToken
@@ -364,7 +356,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         WebhookEvent[] events =
         [
             .. await tables.ListAsync(
-                $"SELECT notification FROM push_delivery WHERE {unsent} AND kind = {(int)DeliveryKind.Show}",
+                $"SELECT notification FROM push_delivery WHERE {unsent}",
                 new { user, device },
                 (string notification) =>
                     DeliveryWebhookEvents.FromDelivery(
@@ -405,7 +397,6 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
             $"""
             UPDATE push_delivery SET shown_at = coalesce(shown_at, @at)
             WHERE user_id = @user AND device = @device AND notification = @notification
-              AND kind = {(int)DeliveryKind.Show}
             """,
             new
             {
@@ -490,7 +481,6 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         string Notification,
         string UserId,
         string Device,
-        DeliveryKind Kind,
         string Message,
         DeliveryPriority Priority,
         string Origin,
@@ -516,7 +506,6 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
                 Notification,
                 UserId,
                 Device,
-                Kind,
                 Message,
                 Priority,
                 target,

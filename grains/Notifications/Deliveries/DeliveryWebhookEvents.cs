@@ -9,13 +9,13 @@ internal static class DeliveryWebhookEvents
     public const string EventType = "message.failed";
 
     /// <summary>
-    /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries of
-    /// kind <see cref="DeliveryKind.Remove"/>, and those to public devices.
+    /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries to
+    /// public devices.
     /// </summary>
     public static WebhookEvent[] FromDeliveries(IEnumerable<DeliveryResult> results) =>
         [
             .. from result in results
-            where result.Kind is DeliveryKind.Show && !SampleIds.IsSample(result.User)
+            where !SampleIds.IsSample(result.User)
             where result.User is not PublicDeviceStore.NoUser
             where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
             select FromDelivery(result.Notification, result.User, result.Device, result.State, result.At),

@@ -5,7 +5,6 @@ internal sealed record QueuedDelivery(
     string Notification,
     string User,
     string Device,
-    DeliveryKind Kind,
     string Message,
     DeliveryPriority Priority,
     PushTarget Target,

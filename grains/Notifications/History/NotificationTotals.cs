@@ -10,9 +10,8 @@ namespace Actors.Notifications;
 /// </remarks>
 public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvider time)
 {
-    /// <summary>Leaves out the pushes that only remove a notification, and those to the sample device.</summary>
-    internal static readonly string IsCountedPushSql =
-        $"kind = {(int)DeliveryKind.Show} AND origin <> '{SamplePushService.Origin}'";
+    /// <summary>Leaves out the pushes to the sample device.</summary>
+    internal const string IsCountedPushSql = $"origin <> '{SamplePushService.Origin}'";
 
     /// <summary>Whether the sending of a message has begun. A message to be sent at once never gets the flag.</summary>
     internal const string HasBegunSql =
@@ -69,8 +68,7 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
     /// <param name="results">The JSON of <see cref="DeliveryStore.StoreResultsAsync"/>.</param>
     internal SqlStatement CountResults(string results)
     {
-        const string Columns =
-            "id text, of_message text, to_user text, to_device text, what smallint, new_state smallint";
+        const string Columns = "id text, of_message text, to_user text, to_device text, new_state smallint";
 
         // CROSS JOIN makes SQLite look up the delivery of each result, and not the result of each delivery.
         return CountPushes(
@@ -79,7 +77,7 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
                 SELECT part, item.new_state AS state
                 FROM {tables.JsonRowsSql("@results", Columns)} CROSS JOIN push_delivery
                 WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device
-                  AND kind = item.what AND notification = item.id AND item.new_state >= {(int)DeliveryState.Sent}
+                  AND notification = item.id AND item.new_state >= {(int)DeliveryState.Sent}
                   AND {DeliveryStore.IsWaitingSql} AND {IsCountedPushSql} {LockRowsSql}
                 """,
                 new { results }

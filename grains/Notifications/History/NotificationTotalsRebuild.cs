@@ -26,7 +26,9 @@ internal static class NotificationTotalsRebuild
             $"SELECT '{NotificationMeasures.Notifications}' AS measure, queued AS at FROM push_delivery WHERE user_id = ''",
             $"""
                 SELECT {NotificationMeasures.OfStateSql} AS measure, coalesce(last_attempt, queued) AS at
-                FROM push_delivery WHERE NOT {DeliveryStore.IsWaitingSql} AND {NotificationTotals.IsCountedPushSql}
+                FROM push_delivery
+                WHERE NOT {DeliveryStore.IsWaitingSql} AND state <> {(int)DeliveryState.Read}
+                  AND {NotificationTotals.IsCountedPushSql}
                 """,
         ];
         foreach (var source in sources)

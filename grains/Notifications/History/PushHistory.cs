@@ -88,8 +88,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         // If this named the message, SQLite would read all of its sent deliveries for each recipient.
         var sent = $"""
             SELECT 1 FROM push_delivery d
-            WHERE d.user_id = n.user_id AND d.notification = n.id
-              AND d.kind = {(int)DeliveryKind.Show} AND d.state = {(int)DeliveryState.Sent}
+            WHERE d.user_id = n.user_id AND d.notification = n.id AND d.state = {(int)DeliveryState.Sent}
             """;
         var list = CreateRecipientOutcomeQuery("n.user_id") with
         {
@@ -249,7 +248,6 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             $"""
             SELECT {DeliveryStore.InfoColumns}, due, expires FROM push_delivery
             WHERE user_id IN {tables.JsonValuesSql("@users")} AND notification IN {tables.JsonValuesSql("@ids")}
-              AND kind = {(int)DeliveryKind.Show}
             """,
             new
             {
@@ -285,7 +283,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var counts = await tables.ListAsync<StateCountRow>(
             $"""
             SELECT message, state, count(*) AS amount FROM push_delivery
-            WHERE message IN {tables.JsonValuesSql("@ids")} AND kind = {(int)DeliveryKind.Show} GROUP BY message, state
+            WHERE message IN {tables.JsonValuesSql("@ids")} GROUP BY message, state
             """,
             new { ids = ColumnTypes.ToJson(messages.Select(row => row.Id)) },
             cancellationToken
@@ -342,15 +340,18 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             var waiting = Stopped
                 ? 0
                 : counts.Where(count => count.State < DeliveryState.Sent).Sum(count => count.Amount);
+            var read = counts.Where(count => count.State is DeliveryState.Read).Sum(count => count.Amount);
+            var undelivered = counts.Sum(count => count.Amount) - sent - waiting - read;
             var status = this switch
             {
                 { Purged: true } => PushMessageStatus.Unknown,
                 { Stopped: true } => PushMessageStatus.Stopped,
                 { Done: false } when Due > now => PushMessageStatus.Scheduled,
                 _ when !Done || waiting > 0 => PushMessageStatus.Sending,
-                _ => sent > 0 ? PushMessageStatus.Sent : PushMessageStatus.NotDelivered,
+                _ when sent > 0 => PushMessageStatus.Sent,
+                _ when read > 0 && (undelivered == 0 || UserId is not null) => PushMessageStatus.Read,
+                _ => PushMessageStatus.NotDelivered,
             };
-            var undelivered = counts.Sum(count => count.Amount) - sent - waiting;
             return new(ToMessage(status, sent, undelivered, now), sent, waiting, undelivered);
         }
 

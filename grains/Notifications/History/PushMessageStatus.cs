@@ -18,4 +18,7 @@ public enum PushMessageStatus
 
     /// <summary>The delivery records are no longer kept.</summary>
     Unknown,
+
+    /// <summary>The message needed no push, because it was read in the list while its deliveries were waiting.</summary>
+    Read,
 }

@@ -170,8 +170,7 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
         CancellationToken cancellationToken
     )
     {
-        var isWaiting =
-            $"d.message = push_message.id AND d.kind = {(int)DeliveryKind.Show} AND d.{DeliveryStore.IsWaitingSql}";
+        var isWaiting = $"d.message = push_message.id AND d.{DeliveryStore.IsWaitingSql}";
         await tables.WriteAsync(
             $"""
             UPDATE push_message SET stopped = true, done = (done OR due > @now)

@@ -57,10 +57,7 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages, Not
     /// <returns>Whether the message is deleted.</returns>
     public async Task<bool> DeleteBatchAsync(string id, CancellationToken cancellationToken)
     {
-        var isInBatch = $"""
-            place IN (SELECT place FROM push_delivery WHERE message = @id AND kind = {(int)
-                DeliveryKind.Show} LIMIT {BatchSize})
-            """;
+        var isInBatch = $"place IN (SELECT place FROM push_delivery WHERE message = @id LIMIT {BatchSize})";
         var delete = new SqlStatement(
             $"""
             DELETE FROM push_delivery WHERE {isInBatch};
@@ -78,12 +75,6 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages, Not
             return false;
         }
 
-        // A waiting withdrawal cannot be sent without its message, and would stay in the queue.
-        await tables.WriteAsync(
-            $"DELETE FROM push_delivery WHERE {DeliveryStore.IsWaitingSql} AND message = @id",
-            new { id },
-            cancellationToken
-        );
         await messages.DeleteAsync([id], cancellationToken);
         return true;
     }

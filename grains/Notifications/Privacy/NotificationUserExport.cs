@@ -107,6 +107,7 @@ internal static class NotificationUserExport
             DeliveryState.Sent => Translatable("sent"),
             DeliveryState.Failed => Translatable("failed"),
             DeliveryState.Expired => Translatable("expired"),
+            DeliveryState.Read => Translatable("read before it was sent"),
             DeliveryState.Gone => Translatable("unsubscribed"),
             _ => Translatable("unknown"),
         };

@@ -138,16 +138,16 @@ public sealed class UserDataStore(Tables tables, MessageStore messages, Notifica
         );
     }
 
-    /// <summary>Returns the user's deliveries of kind <see cref="DeliveryKind.Show"/>, newest first.</summary>
+    /// <summary>Returns the user's deliveries, newest first.</summary>
     public ValueTask<ImmutableArray<UserDeliveryRow>> ListDeliveriesAsync(
         string user,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<UserDeliveryRow>(
-            $"""
+            """
             SELECT device, origin, queued, state, last_attempt, shown_at FROM push_delivery
-            WHERE user_id = @user AND kind = {(int)DeliveryKind.Show} ORDER BY queued DESC LIMIT @limit
+            WHERE user_id = @user ORDER BY queued DESC LIMIT @limit
             """,
             new { user, limit },
             cancellationToken

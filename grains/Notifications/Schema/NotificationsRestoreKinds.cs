@@ -55,8 +55,7 @@ internal static class NotificationsRestoreKinds
             UPDATE push_message SET stopped = TRUE
             WHERE withdrawn AND (NOT done OR EXISTS (
               SELECT 1 FROM push_delivery d
-              WHERE d.message = push_message.id AND d.kind = {(int)DeliveryKind.Show}
-                AND d.{DeliveryStore.IsWaitingSql}))
+              WHERE d.message = push_message.id AND d.{DeliveryStore.IsWaitingSql}))
             """
         ),
         RestoreKind.FromSql(

@@ -178,14 +178,14 @@ CREATE INDEX notification_list ON notification (user_id, created, id) WHERE mark
 CREATE INDEX notification_message ON notification (message, user_id);
 
 -- The Web Push queue: one notification for one device. origin, part: the queue, by push service.
--- kind: 0 shows the notification, 1 withdraws it. priority: 0 for a message to one user, 1 for a message to many.
--- state: 0 pending, 1 retrying. The others are final: 2 sent, 3 failed, 4 expired, 5 subscription gone.
+-- priority: 0 for a message to one user, 1 for a message to many.
+-- state: 0 pending, 1 retrying. The others are final: 2 sent, 3 failed, 4 expired, 5 subscription gone,
+--   6 read elsewhere.
 -- last_reason: the push service's explanation of the last refusal.
 CREATE TABLE push_delivery (
   place        $id$,
   notification $key$    NOT NULL,
   device       $key$    NOT NULL,
-  kind         smallint NOT NULL,
   user_id      $key$    NOT NULL,
   message      $key$    NOT NULL,
   priority     smallint NOT NULL,
@@ -206,8 +206,8 @@ CREATE TABLE push_delivery (
 );
 
 -- Users are notified in order, so a message to many changes few pages of this index (ADR 184).
-CREATE UNIQUE INDEX push_delivery_id ON push_delivery (message, user_id, device, kind, notification);
+CREATE UNIQUE INDEX push_delivery_id ON push_delivery (message, user_id, device, notification);
 CREATE INDEX push_delivery_due ON push_delivery (origin, part, priority, due, queued) WHERE state < 2;
-CREATE INDEX push_delivery_message ON push_delivery (message, state) WHERE kind = 0;
+CREATE INDEX push_delivery_message ON push_delivery (message, state);
 -- It has neither the state nor the time, so that storing the result of a push does not change it.
 CREATE INDEX push_delivery_user ON push_delivery (user_id, device);

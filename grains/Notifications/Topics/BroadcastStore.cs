@@ -31,7 +31,7 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
             SELECT m.stopped, d.state, nullif(d.last_status, 0) AS status, d.last_reason AS reason,
               min(d.due) AS due, count(*) AS devices
             FROM push_message m JOIN push_delivery d ON d.message = m.id
-            WHERE m.reference = @reference AND d.kind = {(int)DeliveryKind.Show}
+            WHERE m.reference = @reference
               AND d.state IN ({(int)DeliveryState.Retrying}, {(int)DeliveryState.Failed},
               {(int)DeliveryState.Expired}, {(int)DeliveryState.Gone}) AND length(d.user_id) = 0
             GROUP BY m.stopped, d.state, d.last_status, d.last_reason ORDER BY count(*) DESC LIMIT 20
@@ -84,9 +84,9 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
         };
         var insert = new SqlStatement(
             $"""
-            INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint,
+            INSERT INTO push_delivery (notification, device, user_id, message, priority, origin, part, endpoint,
               p256dh, auth, queued, due, expires)
-            SELECT @Id, id, {(int)DeliveryKind.Show}, '', @Id, {(int)DeliveryPriority.Broadcast}, origin, part,
+            SELECT @Id, id, '', @Id, {(int)DeliveryPriority.Broadcast}, origin, part,
               endpoint, p256dh, auth, @Due, @Due, @expires
             {fromDevices}
             ON CONFLICT DO NOTHING RETURNING origin, part

@@ -12,7 +12,6 @@ internal sealed class NotificationStore : IDisposable
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
-    private const string SelectMarkSql = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
     private const string IsNotExpiredSql = "(n.valid_to IS NULL OR n.valid_to > @now)";
 
     /// <summary>Written as in the partial index, which SQLite otherwise does not use.</summary>
@@ -143,48 +142,36 @@ internal sealed class NotificationStore : IDisposable
             cancellationToken
         );
 
-    /// <summary>
-    /// Marks a notification as read or dismissed and cancels its pending deliveries. Also queues
-    /// <paramref name="removals"/>, the deliveries that remove it from the user's other devices.
-    /// </summary>
-    /// <remarks>
-    /// The UPDATE of the mark must be the last SQL statement. The earlier statements check the old mark, so that a
-    /// repeated call changes nothing.
-    /// </remarks>
+    /// <summary>Marks a notification as read or dismissed, and ends its waiting deliveries.</summary>
+    /// <remarks>Those deliveries are in no total, because they were neither made nor have they failed.</remarks>
     /// <returns>The previous mark, or null if the notification does not exist.</returns>
     public async ValueTask<NotificationMark?> MarkAsync(
         string user,
         string id,
         NotificationMark mark,
         DateTimeOffset at,
-        ImmutableArray<QueuedDelivery> removals,
         CancellationToken cancellationToken
     )
     {
-        const string IsCancelled =
-            $"notification = @id AND user_id = @user AND EXISTS ({SelectMarkSql} AND mark < @mark)";
-        var parameters = new
-        {
-            user,
-            id,
-            mark,
-            at,
-            deliveries = DeliveryInsertSql.ToJson(removals),
-        };
         var update = new SqlStatement(
             $"""
-            {DeliveryInsertSql.BuildInsertSql(_tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
-            UPDATE push_delivery SET state = {(int)DeliveryState.Expired}
-              WHERE {IsCancelled} AND kind = {(int)DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql};
-            {SelectMarkSql};
+            UPDATE push_delivery SET state = {(int)DeliveryState.Read}
+              WHERE notification = @id AND user_id = @user AND {DeliveryStore.IsWaitingSql};
+            SELECT mark FROM notification WHERE user_id = @user AND id = @id;
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
               WHERE user_id = @user AND id = @id AND mark < @mark
             """,
-            parameters
+            new
+            {
+                user,
+                id,
+                mark,
+                at,
+            }
         );
         var before = await _tables.WriteAndSignalAsync<NotificationMark>(
             [DeliveryStore.SignalName],
-            [_totals.CountEnded(DeliveryState.Expired, IsCancelled, parameters), update],
+            [update],
             cancellationToken
         );
         return before.IsEmpty ? null : before[0];
@@ -254,7 +241,7 @@ internal sealed class NotificationStore : IDisposable
         var withdraw = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = {(int)DeliveryState.Expired}, last_reason = '{ExpiryReasons.Replaced}'
-              WHERE {IsOfReplaced} AND kind = {(int)DeliveryKind.Show} AND {DeliveryStore.IsWaitingSql};
+              WHERE {IsOfReplaced} AND {DeliveryStore.IsWaitingSql};
             UPDATE notification SET valid_to = created, replacement_key = NULL WHERE {IsReplaced}
             """,
             replacing

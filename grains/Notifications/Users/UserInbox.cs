@@ -4,7 +4,6 @@ namespace Actors.Notifications;
 internal sealed class UserInbox(
     string userId,
     NotificationStore notifications,
-    DeliveryStore deliveries,
     MessageStore messages,
     IGrainFactory grains,
     TimeProvider time,
@@ -122,32 +121,10 @@ internal sealed class UserInbox(
         return new(page, await CountUnreadAsync(), next);
     }
 
-    public async Task<NotificationStatus> MarkAsync(
-        UserState user,
-        string notification,
-        NotificationMark mark,
-        string? device
-    )
+    public async Task<NotificationStatus> MarkAsync(string notification, NotificationMark mark)
     {
         var now = time.GetUtcNow();
-        var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None, userId);
-        var removals = DeliveryPlan.CreateRemovalDeliveries(
-            userId,
-            user,
-            notification,
-            sent,
-            device,
-            DeliveryRules.GiveUpAfter,
-            now
-        );
-        var previousMark = await notifications.MarkAsync(
-            userId,
-            notification,
-            mark,
-            now,
-            removals,
-            CancellationToken.None
-        );
+        var previousMark = await notifications.MarkAsync(userId, notification, mark, now, CancellationToken.None);
         if (previousMark is null)
         {
             return NotificationStatus.Unknown;
@@ -155,7 +132,6 @@ internal sealed class UserInbox(
 
         if (mark > previousMark)
         {
-            grains.WakeQueues(GetQueueKeys(removals));
             await NotifyOpenPagesAsync(new NotificationRemovedPush(notification));
         }
 

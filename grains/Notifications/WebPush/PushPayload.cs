@@ -38,19 +38,6 @@ internal static class PushPayload
         return Pad(SerializeToFit(new Envelope(id, sentAt, topic?.Id), content with { Body = body }));
     }
 
-    /// <summary>Creates the payload that removes a displayed notification.</summary>
-    public static byte[] CreateRemovePayload(string id) =>
-        Pad(
-            Serialize(
-                new
-                {
-                    id,
-                    Tag = id,
-                    Remove = true,
-                }
-            )
-        );
-
     /// <summary>Pads the payload with trailing spaces, which JSON allows.</summary>
     private static byte[] Pad(byte[] json)
     {

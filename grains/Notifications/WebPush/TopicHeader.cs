@@ -13,17 +13,8 @@ internal static class TopicHeader
     /// Returns the Topic header for a delivery. It is a hash of the message's topic, or of the notification ID if the
     /// message has no topic.
     /// </summary>
-    /// <remarks>
-    /// A <see cref="DeliveryKind.Remove"/> delivery always uses the notification ID. If it used the message's topic, it
-    /// could replace a newer notification that has the same topic.
-    /// </remarks>
     public static string Create(QueuedDelivery delivery, NotificationContent content) =>
-        (delivery.Kind, content.Topic) switch
-        {
-            (DeliveryKind.Show, { } topic) => Hash("topic:" + topic),
-            (DeliveryKind.Remove, { }) => Hash("remove:" + delivery.Notification),
-            _ => Hash(delivery.Notification),
-        };
+        Hash(content.Topic is { } topic ? "topic:" + topic : delivery.Notification);
 
     /// <summary>
     /// Hashes a text to 32 base64url characters, the maximum length of a topic. Apple rejects topics that are not valid

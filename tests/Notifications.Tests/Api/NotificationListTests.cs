@@ -9,7 +9,7 @@ public sealed class NotificationListTests(PushApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Notification_AcknowledgedOnOneDevice_DisappearsFromOtherDevicesAndOpenPages()
+    public async Task Notification_AcknowledgedOnOneDevice_LeavesOpenPagesWithoutAnotherPush()
     {
         await using var service = await PushServiceDouble.StartAsync();
         var user = PushApi.NewUserId();
@@ -40,11 +40,6 @@ public sealed class NotificationListTests(PushApi api)
             Assert.Equal(HttpStatusCode.NoContent, acked.StatusCode);
         }
 
-        var removal = await api.WaitForPushedMessageAsync(service);
-        Assert.Equal(
-            (desk.Browser.Endpoint.AbsolutePath, id, true),
-            (removal.Endpoint, (string?)removal.Json["id"], (bool)removal.Json["remove"]!)
-        );
         Assert.Equal(id, (await WaitForHubMessageAsync(hub, "Removed")).GetString());
         Assert.Equal(0, (await WaitForHubMessageAsync(hub, "Unread")).GetInt32());
         Assert.Empty((await api.GetJsonAsync(page, "/push/notifications?new=true"))["items"]!.AsArray());
@@ -92,7 +87,7 @@ public sealed class NotificationListTests(PushApi api)
 
         using var acked = await page.PostAsync($"/push/notifications/{id}/ack".ToUri(), content: null, Cancellation);
 
-        await api.WaitForDeliveryAsync(id, "expired");
+        await api.WaitForDeliveryAsync(id, "read");
     }
 
     [Fact]

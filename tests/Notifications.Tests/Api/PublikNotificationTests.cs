@@ -21,12 +21,6 @@ public sealed class PublikNotificationTests(PushApi api)
             await NotifyAsync(site, status, user);
 
             var push = await api.WaitForPushedMessageAsync(service);
-            while (push.Json["summary"] is null)
-            {
-                // Skip the silent push that removed the earlier notification after it was read.
-                push = await api.WaitForPushedMessageAsync(service);
-            }
-
             Assert.Equal(status, (string?)push.Json["summary"]);
             tags.Add((string?)push.Json["tag"]);
             Assert.Equal([status], await ListSummariesAsync(page));

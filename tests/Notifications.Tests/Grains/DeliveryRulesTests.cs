@@ -35,15 +35,6 @@ public sealed class DeliveryRulesTests
             GetResultForResponse(CreateBusyResponse(retryAfter: null), attempts, random).RetryAt
         );
 
-    [Theory]
-    [InlineData("updates.push.services.mozilla.com", "?", false)]
-    [InlineData("web.push.apple.com", "Chrome, iPhone", false)]
-    [InlineData("push.example.org", "Firefox, Android", false)]
-    [InlineData("push.example.org", "Safari, Mac", false)]
-    [InlineData("fcm.googleapis.com", "Chrome, Android", true)]
-    public void SilentPush_IsAllowedDependingOnServiceAndBrowser(string host, string label, bool expected) =>
-        Assert.Equal(expected, DeliveryRules.AllowsSilentPush($"https://{host}/1", label));
-
     [Fact]
     public void GetResult_WithRetryAfter_PostponesTheDelivery_OrExpiresItIfTooLate()
     {
@@ -146,7 +137,6 @@ public sealed class DeliveryRulesTests
             "n",
             "ada",
             "device",
-            DeliveryKind.Show,
             "n",
             DeliveryPriority.Direct,
             new PushTarget(

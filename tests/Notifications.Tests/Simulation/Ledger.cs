@@ -20,8 +20,7 @@ internal sealed record Notification(
 
 /// <summary>Identifies a push.</summary>
 /// <param name="Target">The ID of a user's device, or the endpoint of a public subscriber.</param>
-/// <param name="IsRemoval">Whether it hides a notification that was read elsewhere.</param>
-internal sealed record PushKey(string Reference, string Target, bool IsRemoval = false);
+internal sealed record PushKey(string Reference, string Target);
 
 /// <summary>A push that the product owes, has made, or may no longer make.</summary>
 /// <param name="User">Null for a public subscriber.</param>

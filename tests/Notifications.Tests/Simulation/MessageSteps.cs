@@ -206,7 +206,7 @@ internal sealed record Stop(Which Which) : Step<TownWorld>
             .Ledger.FindMessages(message =>
                 message.IsScheduled
                 || world.Ledger.Pushes.Any(push =>
-                    push.Key.Reference == message.Reference && !push.Key.IsRemoval && push.Value.EndedBy is null
+                    push.Key.Reference == message.Reference && push.Value.EndedBy is null
                 )
             )
             .Pick(Which);
@@ -290,23 +290,6 @@ internal sealed record Read(Person User, Which Which, Reading How) : Step<TownWo
         }
 
         world.Ledger.Notifications[(reference, User)] = notification with { Mark = mark };
-
-        // Firefox gets no silent push (ADR 23).
-        foreach (
-            var device in devices.Where(device =>
-                device != acting && device is { IsOn: true, Browser: not Browser.Firefox }
-            )
-        )
-        {
-            if (world.Ledger.Pushes.GetValueOrDefault(new(reference, device.Id)) is { IsSent: true })
-            {
-                world.Ledger.Pushes.TryAdd(
-                    new(reference, device.Id, IsRemoval: true),
-                    new(User, world.Now, world.Now.AddDays(1))
-                );
-            }
-        }
-
         return Outcome.Done;
     }
 

@@ -96,9 +96,7 @@ internal sealed class PushInvariants(TownWorld world)
     }
 
     private Preferences[] GetPreferences(PushKey key) =>
-        !key.IsRemoval
-        && !Ledger.Messages[key.Reference].IsUrgent
-        && Ledger.Devices.TryGetValue(key.Target, out var device)
+        !Ledger.Messages[key.Reference].IsUrgent && Ledger.Devices.TryGetValue(key.Target, out var device)
             ? [device.Preferences, Ledger.Preferences[device.User]]
             : [];
 
@@ -134,7 +132,7 @@ internal sealed class PushInvariants(TownWorld world)
     private string? FindEnd(PushKey key, OwedPush push)
     {
         var message = Ledger.Messages[key.Reference];
-        if (!key.IsRemoval && (message.IsStopped || message.IsWithdrawn))
+        if (message.IsStopped || message.IsWithdrawn)
         {
             return "the message was stopped or withdrawn";
         }
@@ -157,7 +155,7 @@ internal sealed class PushInvariants(TownWorld world)
         var isUnread =
             Ledger.Notifications.GetValueOrDefault((key.Reference, user)) is
             { Mark: NotificationMark.None, IsReplaced: false };
-        return key.IsRemoval || isUnread ? null : "the notification was read or replaced";
+        return isUnread ? null : "the notification was read or replaced";
     }
 
     private bool IsToSubscriber(Attempt attempt) =>
@@ -169,7 +167,7 @@ internal sealed class PushInvariants(TownWorld world)
         var message = Ledger.Messages.GetValueOrDefault(GetReference(attempt));
         Invariant.Holds("withdrawals: no push of a deleted or erased message", message is not null, $"{attempt}");
         var target = IsToSubscriber(attempt) ? attempt.Endpoint : Ledger.FindDevice(attempt.Endpoint)?.Id;
-        var key = new PushKey(message.Reference, target ?? "", attempt.Payload.Flag("remove"));
+        var key = new PushKey(message.Reference, target ?? "");
         var push = Ledger.Pushes.GetValueOrDefault(key);
         if (push is not { EndedBy: null } && world.PushService.HasEnded(attempt.Endpoint))
         {
@@ -180,7 +178,7 @@ internal sealed class PushInvariants(TownWorld world)
         var evidence = $"{message}: {attempt}";
         Invariant.Holds("notifications: a push is due, and its device subscribed", push is not null, evidence);
         Invariant.Holds($"notifications: no push after {push.EndedBy}", push.EndedBy is null, evidence);
-        Invariant.Holds("notifications: no push before its time", attempt.At >= message.Due || key.IsRemoval, evidence);
+        Invariant.Holds("notifications: no push before its time", attempt.At >= message.Due, evidence);
         Invariant.Holds("notifications: no push after its expiry", attempt.At < push.ExpiresAt, evidence);
         Invariant.Holds(
             "notifications: a retry waits as long as the push service asked",
@@ -202,10 +200,7 @@ internal sealed class PushInvariants(TownWorld world)
             Base64Url.EncodeToString(attempt.Request.Auth) == SimulatedPushService.GetAuth(attempt.Endpoint),
             evidence
         );
-        if (!key.IsRemoval)
-        {
-            CheckContent(attempt, message, evidence);
-        }
+        CheckContent(attempt, message, evidence);
 
         Ledger.Pushes[key] = attempt.Response.Kind switch
         {

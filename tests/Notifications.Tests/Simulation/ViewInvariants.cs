@@ -60,11 +60,7 @@ internal sealed class ViewInvariants(TownWorld world)
         Ledger.Messages.TryGetValue(reference, out var message) ? $"message {message.Number}" : "an unknown message";
 
     private List<OwedPush> GetPushes(string reference) =>
-        [
-            .. Ledger
-                .Pushes.Where(push => push.Key.Reference == reference && !push.Key.IsRemoval)
-                .Select(push => push.Value),
-        ];
+        [.. Ledger.Pushes.Where(push => push.Key.Reference == reference).Select(push => push.Value)];
 
     private async Task CheckAudiencesAsync()
     {
@@ -222,9 +218,10 @@ internal sealed class ViewInvariants(TownWorld world)
             _ when mayBeWaiting || HasEndedSubscriber(message) => [PushMessageStatus.Sending, finished],
             _ => [finished],
         };
+        var mayBeRead = possible.Contains(PushMessageStatus.NotDelivered) && IsReadByAnyone(message);
         Invariant.Holds(
             "views: a message's status says what happened",
-            possible.Contains(listed.Status),
+            possible.Contains(listed.Status) || (mayBeRead && listed.Status is PushMessageStatus.Read),
             $"{message} is {listed.Status}: {string.Join(", ", pushes)}"
         );
         Invariant.Agree(
@@ -234,6 +231,11 @@ internal sealed class ViewInvariants(TownWorld world)
             ("the list", listed.Reached)
         );
     }
+
+    private bool IsReadByAnyone(Message message) =>
+        Ledger.Notifications.Any(own =>
+            own.Key.Reference == message.Reference && own.Value.Mark is not NotificationMark.None
+        );
 
     /// <summary>When a public subscription ends at the push service, each waiting push needs its own 410.</summary>
     private bool HasEndedSubscriber(Message message) =>
@@ -425,7 +427,7 @@ internal sealed class ViewInvariants(TownWorld world)
 
         var expected =
             from push in Ledger.Pushes
-            where push.Key.Reference == TownWorld.GetReference(id) && !push.Key.IsRemoval
+            where push.Key.Reference == TownWorld.GetReference(id)
             where push.Value.User == user && push.Value.IsSent
             select push.Key.Target;
         var sent = (await page.ListAsync($"/push/notifications/{id}/deliveries")).Where(delivery =>

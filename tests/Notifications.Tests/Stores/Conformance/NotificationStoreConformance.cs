@@ -181,38 +181,20 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
-    public async Task Acknowledge_ExpiresUnsentDeliveries_AndQueuesRemovalPushesOnlyOnce()
+    public async Task Acknowledge_EndsWaitingDeliveries_AndQueuesNoPush()
     {
         await AddMessagesAsync("n1");
         var (waiting, sent) = (Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
         await Notifications.AddAsync(Sample.CreateNotification("ada", "n1"), [waiting, sent], Cancellation);
         await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancellation);
-        var removal = Sample.CreateDelivery("n1", "d2", kind: DeliveryKind.Remove);
 
-        await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal], Cancellation);
-        await Notifications.MarkAsync(
-            "ada",
-            "n1",
-            NotificationMark.Acknowledged,
-            Sample.Noon,
-            [removal with { Device = "d3" }],
-            Cancellation
-        );
+        await MarkAsync("n1", NotificationMark.Acknowledged, 1);
 
         Assert.Equal(
-            [DeliveryState.Expired, DeliveryState.Sent],
+            [DeliveryState.Read, DeliveryState.Sent],
             (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
         );
-        var due = Assert.Single(
-            await Deliveries.ReadDueDeliveriesAsync(
-                Sample.DefaultQueueKey,
-                DeliveryPriority.Bulk,
-                Sample.Noon,
-                10,
-                Cancellation
-            )
-        );
-        Assert.Equal((DeliveryKind.Remove, "d2"), (due.Delivery.Kind, due.Delivery.Device));
+        Assert.Null(await Deliveries.FindEarliestDueTimeAsync(Cancellation));
     }
 
     [Fact]
@@ -240,7 +222,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     private ValueTask<NotificationMark?> MarkAsync(string id, NotificationMark mark, int minutes) =>
-        Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), [], Cancellation);
+        Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), Cancellation);
 
     private async Task<IEnumerable<string>> ListIdsAsync(bool isNew, int minutes) =>
         (

@@ -59,7 +59,7 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
     }
 
     [Theory]
-    [InlineData("read", "notifications 1, pushes-expired 1")]
+    [InlineData("read", "notifications 1")]
     [InlineData("replaced", "notifications 2, pushes-expired 1")]
     [InlineData("unsubscribed", "notifications 1, pushes-gone 1")]
     [InlineData("user erased", "notifications 1, pushes-gone 1")]
@@ -78,7 +78,7 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
         Task ending = cause switch
         {
             "read" => Notifications
-                .MarkAsync("ada", "m", NotificationMark.Acknowledged, Sample.Noon, [], Cancellation)
+                .MarkAsync("ada", "m", NotificationMark.Acknowledged, Sample.Noon, Cancellation)
                 .AsTask(),
             "replaced" => Notifications
                 .AddAsync(notification with { Id = "n", Message = "n" }, [], Cancellation)
@@ -95,12 +95,12 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
     }
 
     [Fact]
-    public async Task Results_StoredByManyAtOnce_CountOnce_AndARemovalNotAtAll()
+    public async Task Results_StoredByManyAtOnce_CountOnce()
     {
         ImmutableArray<QueuedDelivery> pushes =
         [
             Sample.CreateDelivery("m", "phone"),
-            Sample.CreateDelivery("m", "laptop", kind: DeliveryKind.Remove),
+            Sample.CreateDelivery("m", "laptop"),
         ];
         await Notifications.AddAsync(Sample.CreateNotification("ada", "m"), pushes, Cancellation);
         var results = ImmutableArray.CreateRange(pushes, push => Sample.CreateResult(push, DeliveryState.Sent, 201, 1));
@@ -109,7 +109,7 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
             Enumerable.Range(0, 8).Select(_ => Deliveries.StoreResultsAsync(results, Cancellation).AsTask())
         );
 
-        Assert.Equal("notifications 1, pushes-sent 1", await DescribeAsync());
+        Assert.Equal("notifications 1, pushes-sent 2", await DescribeAsync());
     }
 
     [Fact]

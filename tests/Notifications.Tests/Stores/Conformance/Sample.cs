@@ -33,7 +33,6 @@ internal static class Sample
         string notification,
         string device,
         string user = "ada",
-        DeliveryKind kind = DeliveryKind.Show,
         DeliveryPriority priority = DeliveryPriority.Direct,
         int minutes = 0,
         PushQueueKey? queue = null
@@ -42,7 +41,6 @@ internal static class Sample
             notification,
             user,
             device,
-            kind,
             NotificationIds.GetMessageId(notification),
             priority,
             CreateTarget(device, queue ?? DefaultQueueKey),
@@ -70,7 +68,6 @@ internal static class Sample
             delivery.Notification,
             delivery.User,
             delivery.Device,
-            delivery.Kind,
             state,
             isAttempt,
             status,
