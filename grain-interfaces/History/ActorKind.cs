@@ -22,7 +22,7 @@ public enum ActorKind
     /// <summary>The ticket shop.</summary>
     Shop = 6,
 
-    /// <summary>The scanner that added a walk-in.</summary>
+    /// <summary>A scanner, which adds walk-ins and records entries.</summary>
     Scanner = 7,
 
     /// <summary>Actors itself.</summary>

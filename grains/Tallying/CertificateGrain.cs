@@ -439,7 +439,7 @@ internal sealed partial class CertificateGrain(
                 Revision = 1,
             }
             : CertificateEdits.CreateRevision(previous, next, GetNow());
-        await this.WriteOrDeactivateAsync(() => writer.StoreAsync(next, hadBarcodes: previous?.Barcodes is not null));
+        await this.WriteOrDeactivateAsync(() => writer.StoreAsync(previous, next));
         _state = _state with { Content = next };
 
         if (concernsReaders)

@@ -163,6 +163,7 @@ internal sealed class EventMoveGrain(
 
     private async Task<bool> MoveTicketAsync(TicketMove move)
     {
+        ActorContext.Set(Actor.Product.Through(ParentOperation.BulkAction));
         var edit = new TicketEdit(Validity: move.After, ExpectedValidity: move.Before, Origin: EditOrigin.Derived);
         var saved = await tickets.ChangeAsync(Slug, move.Certificate, edit);
         if (saved.Status is SaveCertificateStatus.Changed or SaveCertificateStatus.Revoked)

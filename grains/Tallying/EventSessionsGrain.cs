@@ -397,6 +397,7 @@ internal sealed class EventSessionsGrain(
 
     private async Task FollowMoveAsync(Guid id)
     {
+        ActorContext.Set(Actor.Product.Through(ParentOperation.BulkAction));
         if (_outdated.Contains(id))
         {
             // Every save takes the validity from the session.

@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Tallying;
 
@@ -102,16 +101,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services
             .AddSingleton(new MaskedPrefixes("/pointage/code/", "/sign-ups/"))
             .AddSingleton(TallyingMailKinds.TestTicket)
-            .AddSingleton<IWebhookFeed, TallyEvents>()
-            .AddSingleton(
-                new WebhookEventType(TallyEvents.FirstEntryType, Translatable("First check-in")) { CanBeLimited = true }
-            )
-            .AddSingleton(
-                new WebhookEventType(TallyEvents.ConflictType, Translatable("Check-in conflict"))
-                {
-                    CanBeLimited = true,
-                }
-            )
+            .AddTallyWebhooks()
             .AddSingleton(new SecretGrainState("campaign", typeof(CampaignState)))
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<PassageStore>()

@@ -16,6 +16,11 @@ public static class WebhookOutbox
     public static SqlStatement Queue(Tables tables, WebhookEvent[]? events, SqlStatement? onlyIf = null) =>
         BuildInsert(tables.JsonRowsSql, events, onlyIf is null ? "TRUE" : "EXISTS @query", onlyIf);
 
+    /// <summary>Like <see cref="Queue"/>, but for a batch of changes of which only some may have been stored.</summary>
+    /// <param name="ids">A query that selects the <see cref="WebhookEvent.Id"/> of each event to queue.</param>
+    public static SqlStatement QueueSelected(Tables tables, WebhookEvent[] events, SqlStatement ids) =>
+        BuildInsert(tables.JsonRowsSql, events, "item.id IN @query", ids);
+
     /// <summary>Like <see cref="Queue"/>, but for the unpacked backup of a <see cref="RestoreComparison"/>.</summary>
     public static SqlStatement QueueInBackup(WebhookEvent[]? events) =>
         BuildInsert(RestoreComparison.JsonRowsSql, events, "TRUE", query: null);

@@ -37,6 +37,7 @@ internal sealed class PassPeriodService(
                     throw new ProblemException(PassProblems.NoPeriod);
                 }
 
+                ActorContext.SetOperation(ParentOperation.BulkAction);
                 var command = new PassCommand(PassAction.ApplyPeriod);
                 var changed = 0;
                 var endless = await store.ListEndlessAsync(slug, type, BatchSize, CancellationToken.None);

@@ -74,7 +74,7 @@ internal sealed class PassService(
         await ticketStore.EnsureNotTransferredAsync(id);
         return PassView.Create(
             attendee.Certificate,
-            attendee.State,
+            attendee.EntriesUsed,
             await rules.GetCurrentAsync(slug),
             time.GetUtcNow()
         );

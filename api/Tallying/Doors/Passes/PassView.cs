@@ -25,21 +25,15 @@ public sealed record PassView(
     /// <summary>Whether a permit sets the validity, so that the ticket cannot be renewed.</summary>
     internal bool IsPermit { get; init; }
 
-    internal static PassView Create(
-        CertificateInfo certificate,
-        AdmissionState state,
-        EntryRules rules,
-        DateTimeOffset now
-    )
+    internal static PassView Create(CertificateInfo certificate, int used, EntryRules rules, DateTimeOffset now)
     {
         var allowance = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Max;
-        var used = state.GetVisit(Zone.MainId).Entries;
         return new(
             certificate.Id,
             certificate.Type,
             allowance,
             used,
-            PassRules.GetEntriesLeft(rules, certificate.GetCurrentTerms(), state),
+            PassRules.GetEntriesLeft(rules, certificate.GetCurrentTerms(), used),
             certificate.ValidityEnd,
             PassPeriods.FindRenewedEnd(certificate, rules, now),
             [.. (certificate.Pass ?? Pass.Empty).Extensions.Reverse()],

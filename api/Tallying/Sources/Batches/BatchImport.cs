@@ -102,6 +102,7 @@ internal sealed class BatchImport(
 
     private async Task SavePendingAsync(CancellationToken cancellationToken)
     {
+        ActorContext.SetOperation(ParentOperation.Import);
         var outcomes = await tickets.IssueAsync(campaign, _pending.ConvertAll(row => row.Ticket), cancellationToken);
         foreach (var (row, outcome) in _pending.Zip(outcomes))
         {

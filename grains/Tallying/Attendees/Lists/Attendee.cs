@@ -17,6 +17,14 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// <summary>The check-in state of the current certificate.</summary>
     public AdmissionState State => History.GetState(Certificate.Id);
 
+    /// <summary>The entries that have used up the balance of a pass.</summary>
+    /// <remarks>
+    /// A replacement and a late entry are reported to webhooks before the passages have moved, and the receiver reads
+    /// the balance only then.
+    /// </remarks>
+    public int EntriesUsed =>
+        State.GetVisit(Zone.MainId).Entries + History.CountUnmovedEntries(Certificate.Id, Zone.MainId);
+
     /// <summary>The attendee's first check-in in any zone, or null if they never checked in.</summary>
     public FirstScan? FirstEntry => History.GetEntries(Certificate.Id).MinBy(entry => entry.Scan.Time)?.Scan;
 

@@ -24,7 +24,7 @@ public sealed record TallyRow(
     /// <summary>The conflicts that the row opens and closes, or null if there are none.</summary>
     public ConflictChange? Conflicts { get; init; }
 
-    /// <summary>Who made an event that no reader made, or null. Readers and webhooks never get it.</summary>
+    /// <summary>Who made an event that no reader made, or null. Readers never get it, and webhooks only the role.</summary>
     public Actor? Actor { get; init; }
 
     /// <summary>Whether the row records a revocation. The other rows of its type record a block.</summary>

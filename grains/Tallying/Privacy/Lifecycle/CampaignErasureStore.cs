@@ -1,4 +1,5 @@
 using Actors.Importing;
+using Actors.Webhooks;
 
 namespace Actors.Tallying.Privacy;
 
@@ -120,11 +121,13 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
 
         // Each changed certificate gets a new position. The attendee list then indexes it again, which also replaces
         // any name that the index had read before this write and stores after it.
-        var personal = rows.Where(row => !row.IsErased).Select(row => row.Certificate).ToList();
-        await tables.WriteAsync(
+        var personal = rows.Where(row => !row.IsCleared).Select(row => row.Certificate).ToList();
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             [
                 TallyCounters.Certificates.Advance(time.GetUtcNow(), rows.Length),
                 tables.Lock(AdvisoryLock.TallyLists),
+                QueueEvents(TicketWebhookEvents.Erased, campaign, rows.RemoveAll(row => row.Erased), "NOT erased"),
                 TicketingErasure.AnonymiseCertificates(tables, personal),
                 AttendeesErasure.ClearAttendees(tables, personal),
                 AttendeesErasure.AnonymiseScans(tables, campaign, ids),
@@ -146,8 +149,13 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
 
         var ids = ImmutableArray.CreateRange(rows, row => row.Certificate);
         await AnonymiseForeignScansAsync(campaign, ids, cancellationToken);
-        await tables.WriteAsync(
-            [AttendeesErasure.DeleteStays(tables, ids), TicketingErasure.DeleteCertificates(tables, ids)],
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
+            [
+                QueueEvents(TicketWebhookEvents.Deleted, campaign, rows.RemoveAll(row => row.Deleted), "NOT deleted"),
+                AttendeesErasure.DeleteStays(tables, ids),
+                TicketingErasure.DeleteCertificates(tables, ids),
+            ],
             cancellationToken
         );
         return rows[^1].Change;
@@ -247,6 +255,26 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
         return changed > 0;
     }
 
+    /// <summary>Returns the statement that reports a change of certificates. It must run before that change.</summary>
+    /// <param name="isDueSql">The condition that no other run has made the change since the rows were read.</param>
+    private SqlStatement QueueEvents(
+        ChangeEventType<TicketIds> type,
+        string campaign,
+        ImmutableArray<ChangeRow> rows,
+        string isDueSql
+    )
+    {
+        var events = new TicketWebhookEvents(Actor.Product.Through(ParentOperation.BulkAction), time.GetUtcNow());
+        return WebhookOutbox.Queue(
+            tables,
+            events.Create(type, rows.Select(row => new TicketIds(row.Certificate, campaign, row.Ticket))),
+            new SqlStatement(
+                $"SELECT 1 FROM tally_certificate WHERE certificate IN @ids AND {isDueSql}",
+                new { ids = tables.SelectIds(rows.Select(row => row.Certificate)) }
+            )
+        );
+    }
+
     private ValueTask<ImmutableArray<ChangeRow>> ReadCertificatesAsync(
         string campaign,
         long after,
@@ -254,8 +282,9 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
     ) =>
         tables.ListAsync<ChangeRow>(
             $"""
-            SELECT certificate, change, (erased AND barcodes IS NULL AND import_baseline IS NULL) AS is_erased
-            FROM tally_certificate WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {BatchSize}
+            SELECT certificate, {TicketSql.TicketId("c")} AS ticket, change, erased, deleted,
+              (erased AND barcodes IS NULL AND import_baseline IS NULL) AS is_cleared
+            FROM tally_certificate c WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {BatchSize}
             """,
             new { campaign, after },
             cancellationToken
@@ -295,7 +324,15 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
         }
     }
 
-    private sealed record ChangeRow(Guid Certificate, long Change, bool IsErased);
+    /// <param name="IsCleared">Whether an anonymisation has nothing left to remove from the row.</param>
+    private sealed record ChangeRow(
+        Guid Certificate,
+        Guid Ticket,
+        long Change,
+        bool Erased,
+        bool Deleted,
+        bool IsCleared
+    );
 }
 
 internal sealed record ErasedCampaign(string Campaign, CampaignStage Stage);

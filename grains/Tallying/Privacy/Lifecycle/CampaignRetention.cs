@@ -173,6 +173,7 @@ internal sealed class CampaignRetention(
         CancellationToken cancellationToken
     )
     {
+        ActorContext.Set(Actor.Product.Through(ParentOperation.BulkAction));
         var calls = new FanOut(MaxConcurrentCalls);
         await foreach (var page in store.ReadTicketsAsync(campaign, cutoff, cancellationToken))
         {

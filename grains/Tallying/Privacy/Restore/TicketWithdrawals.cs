@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Tallying.Privacy;
 
 /// <summary>Repeats the later withdrawals of tickets in a backup that is being restored.</summary>
@@ -6,6 +8,8 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 internal static class TicketWithdrawals
 {
+    private static readonly Actor s_actor = Actor.Product.Through(ParentOperation.Restore);
+
     public static async Task<int> KeepRevocationsAsync(RestoreComparison comparison)
     {
         var revoked = await ChangeAsync(
@@ -64,11 +68,23 @@ internal static class TicketWithdrawals
             WHERE revoked AND certificate NOT IN (SELECT certificate FROM main.tally_certificate)
               AND campaign IN (SELECT slug FROM main.tally_campaign_list)
             """;
-        var count = (await comparison.ListAsync<int>($"SELECT count(*) {FromSql}"))[0];
-        if (count == 0)
+        var rows = await comparison.ListAsync<AddedRow>(
+            $"SELECT certificate, campaign, {TicketSql.TicketId("tally_certificate")} AS ticket, deleted {FromSql}"
+        );
+        if (rows.IsEmpty)
         {
             return 0;
         }
+
+        var events = new TicketWebhookEvents(s_actor, comparison.Now);
+        var added = rows.ToLookup(row => row.Deleted, row => new TicketIds(row.Certificate, row.Campaign, row.Ticket));
+        await QueueAsync(
+            comparison,
+            [
+                .. events.Create(TicketWebhookEvents.Revoked, added[false]),
+                .. events.Create(TicketWebhookEvents.Deleted, added[true]),
+            ]
+        );
 
         // Its barcodes may belong to another ticket of the backup.
         var columns = $"certificate, {TallyingRestoreKinds.Certificates.Columns}".Replace(
@@ -81,7 +97,7 @@ internal static class TicketWithdrawals
             INSERT OR IGNORE INTO tally_certificate (change, {columns})
             SELECT @last + 1 - row_number() OVER (), {columns} {FromSql}
             """,
-            new { last = await comparison.ReservePositionsAsync(TallyCounters.Certificates, count) }
+            new { last = await comparison.ReservePositionsAsync(TallyCounters.Certificates, rows.Length) }
         );
     }
 
@@ -187,6 +203,16 @@ internal static class TicketWithdrawals
         {
             await LogRevocationAsync(comparison, next);
         }
+
+        await QueueAsync(comparison, new TicketWebhookEvents(s_actor, comparison.Now).FromChange(previous, next));
+    }
+
+    private static async Task QueueAsync(RestoreComparison comparison, WebhookEvent[] events)
+    {
+        if (events.Length > 0)
+        {
+            await comparison.ExecuteAsync([WebhookOutbox.QueueInBackup(events)]);
+        }
     }
 
     /// <summary>Does what <see cref="TicketDeleter"/> does.</summary>
@@ -228,7 +254,7 @@ internal static class TicketWithdrawals
             }
         )
         {
-            Actor = Actor.Product.Through(ParentOperation.Restore),
+            Actor = s_actor,
         };
         var values = Tables
             .GetColumnNames(TallyLog.ColumnDefinitions)
@@ -241,6 +267,8 @@ internal static class TicketWithdrawals
             values
         );
     }
+
+    private sealed record AddedRow(Guid Certificate, string Campaign, Guid Ticket, bool Deleted);
 
     private sealed record NewestRow(int Number, string? State);
 }

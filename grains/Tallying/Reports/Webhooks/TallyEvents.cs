@@ -3,14 +3,24 @@ using Actors.Webhooks;
 
 namespace Actors.Tallying.Reports;
 
-/// <summary>Reads the scan log from a webhook's cursors and creates webhook events for first check-ins and conflicts.</summary>
+/// <summary>Reads the scan log from a webhook's cursors and creates webhook events for entries, undos and conflicts.</summary>
 internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, SkippedItemTracker skipped) : IWebhookFeed
 {
-    /// <summary>A certificate was admitted for the first time.</summary>
-    public const string FirstEntryType = "tally.first_entry";
-
-    /// <summary>An entry was admitted although it should have been refused, typically by an offline reader.</summary>
-    public const string ConflictType = "tally.conflict";
+    /// <summary>
+    /// The SQL for the ID of the entry that the undo <c>e</c> cancels, as it was scanned. A replacement has only a copy
+    /// of it. It is NULL if the target has been copied on, because the undo of that copy is the one that counts.
+    /// </summary>
+    private const string UndoneScanSql = """
+        (WITH RECURSIVE origin (event_id, place) AS (
+            SELECT e.related_event, e.id
+            UNION ALL SELECT moved.related_event, moved.id FROM origin CROSS JOIN tally_event moved
+            WHERE moved.event_id = origin.event_id AND moved.related_event IS NOT NULL AND moved.id < origin.place)
+          SELECT event_id FROM origin
+          WHERE NOT EXISTS (SELECT 1 FROM tally_event passed_on
+            WHERE passed_on.related_event = e.related_event AND passed_on.certificate <> e.certificate
+              AND passed_on.type = @entry AND passed_on.id < e.id)
+          ORDER BY place LIMIT 1)
+        """;
 
     /// <summary>
     /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates.
@@ -21,6 +31,37 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
             AND other.certificate <> e.certificate AND earlier.certificate = other.certificate
             AND earlier.id < e.id AND earlier.passage = {PassageSql.Entry})
         """;
+
+    private static readonly WebhookEventType<FirstEntryData> s_firstEntry = new(
+        "tally.first_entry",
+        Translatable("First check-in")
+    )
+    {
+        CanBeLimited = true,
+    };
+
+    private static readonly ChangeEventType<EntryIds> s_entry = new("tally.entry", Translatable("Every check-in"))
+    {
+        CanBeLimited = true,
+    };
+
+    private static readonly ChangeEventType<EntryIds> s_entryUndone = new(
+        "tally.entry_undone",
+        Translatable("Check-in undone")
+    )
+    {
+        CanBeLimited = true,
+    };
+
+    private static readonly WebhookEventType<EntryConflictData> s_conflict = new(
+        "tally.conflict",
+        Translatable("Check-in conflict")
+    )
+    {
+        CanBeLimited = true,
+    };
+
+    public static IReadOnlyList<WebhookEventType> Types { get; } = [s_firstEntry, s_entry, s_entryUndone, s_conflict];
 
     public string SignalName => TallySignals.Scans;
 
@@ -85,10 +126,12 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
         tables.ListAsync<ScanRow>(
             $"""
             SELECT {TallyLog.Columns}, id, {s_hasEarlierVisitSql} AS has_earlier_visit,
+              {TicketSql.TicketIdOf("e.certificate")} AS ticket,
+              CASE WHEN type = {PassageSql.Undo} THEN {UndoneScanSql} END AS undone_scan,
               (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate) AS data
             FROM tally_event e WHERE campaign = @Campaign AND id > @After AND id <= @UpTo
               AND (related_event IS NULL OR type = {PassageSql.Undo})
-              AND (conflicts IS NOT NULL OR (type = {PassageSql.Entry} AND counts IS NOT NULL))
+              AND (conflicts IS NOT NULL OR (type IN ({PassageSql.Entry}, {PassageSql.Undo}) AND counts IS NOT NULL))
             ORDER BY id LIMIT @limit
             """,
             new
@@ -96,6 +139,7 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
                 part.Campaign,
                 part.After,
                 part.UpTo,
+                entry = PassageSql.Entry,
                 limit,
             },
             cancellationToken
@@ -108,7 +152,10 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
         {
             try
             {
-                events.AddRange(CreateEvents(row));
+                // The IDs come first, so that a ticket with damaged data still has its entry reported.
+                var logged = row.ToTallyRow();
+                events.AddRange(CreateEntryEvents(row, logged));
+                events.AddRange(CreateHolderEvents(row, logged));
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
@@ -119,9 +166,50 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
         return [.. events];
     }
 
-    private static List<WebhookEvent> CreateEvents(ScanRow stored)
+    private static WebhookEvent[] CreateEntryEvents(ScanRow stored, TallyRow row) =>
+        row switch
+        {
+            { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 } => CreateEntryEvents(
+                s_entry,
+                stored.Ticket,
+                row,
+                row.Scan.EventId
+            ),
+            { Counts.Entries: < 0 } when stored.UndoneScan is { } undone => CreateEntryEvents(
+                s_entryUndone,
+                stored.Ticket,
+                row,
+                undone
+            ),
+            _ => [],
+        };
+
+    private static WebhookEvent[] CreateEntryEvents(
+        ChangeEventType<EntryIds> type,
+        Guid ticket,
+        TallyRow row,
+        Guid entry
+    ) =>
+        type.Create(
+            $"{entry}",
+            LogPositionCounter.GetTimeAt(row.Position),
+            GetActor(row),
+            [new EntryIds(row.Certificate, row.Scan.Campaign, ticket, entry, row.Scan.ZoneId)]
+        );
+
+    private static Actor GetActor(TallyRow row)
     {
-        var row = stored.ToTallyRow();
+        if (row.Scan.ReaderId == Guid.Empty)
+        {
+            return row.Actor ?? Actor.Unknown;
+        }
+
+        return new Actor(ShopReaders.IsShop(row.Scan.ReaderId) ? ActorKind.Shop : ActorKind.Scanner);
+    }
+
+    /// <summary>Returns the events that contain the certificate's data.</summary>
+    private static List<WebhookEvent> CreateHolderEvents(ScanRow stored, TallyRow row)
+    {
         var recorded = LogPositionCounter.GetTimeAt(row.Position);
         var scan = row.Scan;
         var holder = (ColumnTypes.FromJsonOrNull<TextPair[]>(stored.Data) ?? [])
@@ -130,32 +218,23 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
         var events = new List<WebhookEvent>();
         if (IsFirstEntryOfCertificate(row) && !stored.HasEarlierVisit)
         {
-            var payload = new
-            {
-                scan.Campaign,
-                row.Certificate,
-                holder,
-                scan.Gate,
-                Scan = new PublicScan(scan.EventId, scan.ReaderName, scan.Time),
-                Zone = scan.ZoneId,
-            };
-            events.Add(WebhookEvent.Create(FirstEntryType, $"{scan.EventId}", recorded, payload));
+            var entry = new WebhookScan(scan.EventId, scan.ReaderName, scan.Time);
+            var payload = new FirstEntryData(scan.Campaign, row.Certificate, holder, scan.Gate, entry, scan.ZoneId);
+            events.Add(s_firstEntry.Create($"{scan.EventId}", recorded, payload));
         }
 
         foreach (var conflict in row.OpenedConflicts)
         {
-            var payload = new
-            {
+            var payload = new EntryConflictData(
                 scan.Campaign,
                 row.Certificate,
                 holder,
-                First = PublicScan.From(conflict.Earlier ?? conflict.Entry),
-                Later = PublicScan.From(conflict.Entry),
+                WebhookScan.From(conflict.Earlier ?? conflict.Entry),
+                WebhookScan.From(conflict.Entry),
                 conflict.Zone,
-                Reason = JsonNamingPolicy.KebabCaseLower.ConvertName(conflict.Reason.ToString()),
-            };
-            var key = $"{scan.EventId} {conflict.Entry.EventId}";
-            events.Add(WebhookEvent.Create(ConflictType, key, recorded, payload));
+                JsonNamingPolicy.KebabCaseLower.ConvertName(conflict.Reason.ToString())
+            );
+            events.Add(s_conflict.Create($"{scan.EventId} {conflict.Entry.EventId}", recorded, payload));
         }
 
         return events;
@@ -166,18 +245,14 @@ internal sealed class TallyEvents(Tables tables, WithheldRecords withheld, Skipp
         row is { Scan.Type: TallyEventType.Seen, Counts.Entries: > 0 }
         && row.State!.Zones.Sum(visit => visit.Entries) == 1;
 
-    /// <summary>
-    /// A scan in a webhook payload. The reader is identified by name, because its UUID is a credential.
-    /// </summary>
-    private sealed record PublicScan(Guid Id, string Reader, DateTimeOffset Time)
-    {
-        public static PublicScan From(FirstScan scan) => new(scan.EventId, scan.ReaderName, scan.Time);
-    }
-
     private sealed record ScanRow : TallyEventRow
     {
         public required string? Data { get; init; }
 
         public required bool HasEarlierVisit { get; init; }
+
+        public required Guid Ticket { get; init; }
+
+        public required Guid? UndoneScan { get; init; }
     }
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Tallying.Ticketing;
 
@@ -20,6 +21,9 @@ public class CertificateStore : IDisposable
             .Split(", ")
             .Except(["certificate", "campaign", "code"])
     );
+
+    /// <summary>The condition that this transaction's batch of <c>@count</c> rows has written the row <c>c</c>.</summary>
+    private static readonly string s_isInBatchSql = $"c.change > ({TallyCounters.Certificates.SelectSql}) - @count";
 
     /// <summary>
     /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
@@ -56,13 +60,21 @@ public class CertificateStore : IDisposable
 
     /// <summary>Inserts or updates a certificate, and its barcodes in the same transaction.</summary>
     /// <param name="hadBarcodes">Whether the previous revision had barcodes, which may have to be removed.</param>
+    /// <param name="events">The webhook events to queue if it is stored.</param>
     /// <returns>False if another activation has revoked or erased the certificate, or stored a newer version.</returns>
     /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
     /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
-    internal Task<bool> SaveAsync(CertificateInfo certificate, string code, bool hadBarcodes = false) =>
-        _writeBatcher.AddAsync(new PendingWrite(certificate, code, hadBarcodes || certificate.Barcodes is not null));
+    internal Task<bool> SaveAsync(
+        CertificateInfo certificate,
+        string code,
+        bool hadBarcodes = false,
+        WebhookEvent[]? events = null
+    ) =>
+        _writeBatcher.AddAsync(
+            new PendingWrite(certificate, code, hadBarcodes || certificate.Barcodes is not null, events ?? [])
+        );
 
-    /// <summary>Inserts certificates in one transaction, and returns them, except for those that existed.</summary>
+    /// <summary>Inserts tickets of one campaign in one transaction, and returns them, except for those that existed.</summary>
     /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
     internal async Task<List<CertificateInfo>> AddAsync(List<NewCertificate> rows)
     {
@@ -78,11 +90,12 @@ public class CertificateStore : IDisposable
                 rows.ConvertAll<object?[]>(row =>
                     [.. ToSavedValues(row.Certificate, row.ShortCode), row.ImportBaseline]
                 ),
-                BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null))
+                BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null)),
+                QueueIssueEvents(certificates)
             )
         );
         _changed.Add(certificates.Select(certificate => certificate.Campaign));
-        _tables.Signals.Publish(TallySignals.Certificates);
+        _tables.Signals.Publish(TallySignals.Certificates, WebhookOutbox.SignalName);
         return [.. certificates.Where((_, index) => written.IsRowStored[index])];
     }
 
@@ -287,15 +300,65 @@ public class CertificateStore : IDisposable
                 rows.ConvertAll<object?[]>(row =>
                     [.. ToSavedValues(row.Certificate, row.Code), .. ToLineageValues(row.Certificate.Lineage)]
                 ),
-                BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
+                BarcodeStore.CreateIndexUpdate(_tables, withBarcodes),
+                QueueEvents(rows)
             )
         );
         _changed.Add(rows.Select(row => row.Certificate.Campaign));
-        _tables.Signals.Publish(TallySignals.Certificates);
+        _tables.Signals.Publish(TallySignals.Certificates, WebhookOutbox.SignalName);
         return written.IsRowStored;
     }
 
-    private sealed record PendingWrite(CertificateInfo Certificate, string Code, bool AffectsBarcodes);
+    /// <summary>Queues one event for the whole insert, unless a concurrent repetition has stored all of its rows.</summary>
+    private SqlStatement QueueIssueEvents(List<CertificateInfo> certificates) =>
+        WebhookOutbox.Queue(
+            _tables,
+            new TicketWebhookEvents(ActorContext.Current, _time.GetUtcNow()).FromIssue(certificates),
+            new SqlStatement(
+                $"SELECT 1 FROM tally_certificate c WHERE c.campaign = @campaign AND {s_isInBatchSql}",
+                new { campaign = certificates.FirstOrDefault()?.Campaign, count = certificates.Count }
+            )
+        );
+
+    /// <summary>Queues the events of those rows of a batch that were stored.</summary>
+    /// <remarks>The revocation that starts a replacement or a transfer is reported with the successor instead.</remarks>
+    private SqlStatement QueueEvents(List<PendingWrite> rows)
+    {
+        var sources = rows.SelectMany(
+            row => row.Events,
+            (row, raised) =>
+                new
+                {
+                    raised.Id,
+                    raised.Type,
+                    wanted = row.Certificate.Id,
+                }
+        );
+        return WebhookOutbox.QueueSelected(
+            _tables,
+            [.. rows.SelectMany(row => row.Events)],
+            new SqlStatement(
+                $"""
+                SELECT item.id FROM {_tables.JsonRowsSql("@sources", "id text, type text, wanted uuid")}
+                CROSS JOIN tally_certificate c WHERE c.certificate = item.wanted AND {s_isInBatchSql}
+                  AND NOT (item.type = @revoked AND c.is_replacement_started)
+                """,
+                new
+                {
+                    sources = ColumnTypes.ToJson(sources),
+                    count = rows.Count,
+                    revoked = TicketWebhookEvents.Revoked.Name,
+                }
+            )
+        );
+    }
+
+    private sealed record PendingWrite(
+        CertificateInfo Certificate,
+        string Code,
+        bool AffectsBarcodes,
+        WebhookEvent[] Events
+    );
 
     private sealed record ChangeRow : ReaderCertificateRow
     {

@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Orleans.Storage;
 
 namespace Actors.Tallying.Ticketing;
@@ -5,9 +6,11 @@ namespace Actors.Tallying.Ticketing;
 /// <summary>Signs and stores certificates for their grains, and looks up what their barcodes affect.</summary>
 internal sealed class CertificateWriter(
     CertificateStore store,
+    TicketStore ticketStore,
     BarcodeStore barcodeStore,
     CertificateSecrets secrets,
-    IGrainFactory grains
+    IGrainFactory grains,
+    TimeProvider time
 )
 {
     public async ValueTask<bool> CampaignExistsAsync(string campaign) => await secrets.FindAsync(campaign) is not null;
@@ -27,13 +30,16 @@ internal sealed class CertificateWriter(
         return [.. certificates.Zip(texts ?? [], (certificate, text) => certificate with { QrText = text })];
     }
 
-    /// <inheritdoc cref="CertificateStore.SaveAsync" path="/param|/exception"/>
+    /// <summary>Stores a revision with its webhook events.</summary>
+    /// <param name="previous">The stored revision, or null if the certificate is new.</param>
+    /// <inheritdoc cref="CertificateStore.SaveAsync" path="/exception"/>
     /// <exception cref="InconsistentStateException">Another activation has changed the certificate.</exception>
-    public async Task StoreAsync(CertificateInfo next, bool hadBarcodes)
+    public async Task StoreAsync(CertificateInfo? previous, CertificateInfo next)
     {
         var secret = await secrets.FindAsync(next.Campaign)
             ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
-        if (!await store.SaveAsync(next, secret.GetShortCode(next.Id), hadBarcodes))
+        var events = await CreateEventsAsync(previous, next);
+        if (!await store.SaveAsync(next, secret.GetShortCode(next.Id), previous?.Barcodes is not null, events))
         {
             throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
         }
@@ -55,5 +61,21 @@ internal sealed class CertificateWriter(
     {
         var kinds = await barcodeStore.GetKindsAsync(campaign, CancellationToken.None);
         return Array.Exists(barcodes, barcode => barcode.IsGuessable ? !kinds.HasGuessable : !kinds.HasAny);
+    }
+
+    private async ValueTask<WebhookEvent[]> CreateEventsAsync(CertificateInfo? previous, CertificateInfo next)
+    {
+        var events = new TicketWebhookEvents(ActorContext.Current, time.GetUtcNow());
+        if (previous is not null)
+        {
+            return events.FromChange(previous, next);
+        }
+
+        var earlier = next.Lineage is null
+            ? []
+            : await ticketStore.ListCertificatesAsync(next.TicketId, CancellationToken.None);
+        return earlier.LastOrDefault(other => other.Ordinal < next.Ordinal) is { } former
+            ? events.FromSuccession(former, next)
+            : events.FromIssue([next]);
     }
 }

@@ -18,9 +18,11 @@ public static class PassRules
 
     /// <summary>Returns the balance in the main zone, or null if the ticket has no fixed number of entries.</summary>
     public static int? GetEntriesLeft(EntryRules rules, TicketTerms ticket, AdmissionState state) =>
-        rules.GetZoneFor(Zone.MainId, ticket).Max is { } max
-            ? Math.Max(0, max - state.GetVisit(Zone.MainId).Entries)
-            : null;
+        GetEntriesLeft(rules, ticket, state.GetVisit(Zone.MainId).Entries);
+
+    /// <inheritdoc cref="GetEntriesLeft(EntryRules, TicketTerms, AdmissionState)"/>
+    public static int? GetEntriesLeft(EntryRules rules, TicketTerms ticket, int entriesUsed) =>
+        rules.GetZoneFor(Zone.MainId, ticket).Max is { } max ? Math.Max(0, max - entriesUsed) : null;
 
     /// <summary>Returns whether an entry would be deducted so soon after another that it may be a mistake.</summary>
     public static bool IsRepeat(EntryRules rules, TicketTerms ticket, ZoneVisit visit, Scan entry)

@@ -97,6 +97,10 @@ public sealed class AttendeeHistory
     internal IEnumerable<AttendeeEntry> GetEntries(Guid current) =>
         GetPassages(current).Where(scan => scan.Type == TallyEventType.Seen).Select(AttendeeEntry.From);
 
+    /// <summary>Counts the entries to a zone that are still to be copied to the current certificate.</summary>
+    internal int CountUnmovedEntries(Guid current, string zone) =>
+        GetEntries(current).Count(entry => entry.Zone == zone && _rowsById[entry.Scan.EventId].Certificate != current);
+
     /// <summary>Returns the scans of <see cref="GetEntries"/>, and the exits.</summary>
     internal IEnumerable<Scan> GetPassages(Guid current) =>
         _rows

@@ -229,7 +229,8 @@ public abstract partial class WebhookConformance<THarness> : StorageConformance<
             .GetService<IWebhookFeed>()
             .ReadAsync([new UnreadRange("expo", After: 0, long.MaxValue)], limit: 99, campaigns: [], Cancellation);
         return batch
-            .Events.Select(raised => JsonNode.Parse(raised.Body)!)
+            .Events.Where(raised => raised.Type is WebhookEventTypes.FirstEntry or WebhookEventTypes.Conflict)
+            .Select(raised => JsonNode.Parse(raised.Body)!)
             .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());
     }
 

@@ -6,7 +6,7 @@ namespace Actors.Platform.Tests.Stores;
 internal static class WebhookScans
 {
     /// <summary>Queues all unread scans. Each batch starts from the stored cursors, as after a crash.</summary>
-    /// <returns>A field of each event that was read, including events that the queue already had.</returns>
+    /// <returns>A field of each first entry that was read, including events that the queue already had.</returns>
     public static async Task<List<string>> QueueAsync(IStorageHarness storage, string id, int limit, string field)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
@@ -20,7 +20,8 @@ internal static class WebhookScans
             Assert.True(
                 await storage.GetService<WebhookQueue>().AddFromFeedAsync(id, hook.Version, batch, cancellationToken)
             );
-            values.AddRange(batch.Events.Select(raised => $"{JsonNode.Parse(raised.Body)!["data"]![field]}"));
+            var firstEntries = batch.Events.Where(raised => raised.Type == "tally.first_entry");
+            values.AddRange(firstEntries.Select(raised => $"{JsonNode.Parse(raised.Body)!["data"]![field]}"));
             unread = await scans.ListUnreadAsync(id, cancellationToken);
             Assert.Equal(batch.Remaining.AsEnumerable(), unread);
         }

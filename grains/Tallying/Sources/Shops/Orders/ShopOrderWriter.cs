@@ -16,7 +16,7 @@ internal sealed class ShopOrderWriter(
             return false;
         }
 
-        ActorContext.Set(new Actor(ActorKind.Shop));
+        ActorContext.Set(new Actor(ActorKind.Shop, Via: ParentOperation.Import));
         var link = batch.Link;
         var planned = await planner.PlanAsync(batch, cancellationToken);
         var changed = planned.Where(ticket => ticket.Merge?.Edit is not null).Select(ticket => ticket.Merge!).ToList();

@@ -22,6 +22,7 @@ internal sealed class ShopTicketRemover(
             return true;
         }
 
+        ActorContext.SetOperation(ParentOperation.Undo);
         var current = rows.Select(row => row.Certificate).ToList();
         var replaced = await usages.ListReplacedAsync(current, cancellationToken);
         await deleter.DeleteAsync(campaign, [.. replaced, .. current], onlyIfUntouched: false, cancellationToken);
