@@ -94,12 +94,12 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     /// <summary>Issues a ticket that a reader added, and revokes it if that reader has taken it back.</summary>
     public async Task<IssueWalkInStatus> IssueWalkInAsync(Guid id, IssueWalkIn walkIn)
     {
+        ActorContext.Set(new Actor(ActorKind.Scanner));
         var status = await GetCertificateGrain(walkIn.Campaign, id).IssueWalkInAsync(walkIn);
 
         // Only the reader that added the walk-in gets this status.
         if (walkIn.IsCancelled && status == IssueWalkInStatus.Issued)
         {
-            ActorContext.Set(new Actor(ActorKind.Scanner));
             await RevokeAsync(walkIn.Campaign, id, RevokeUnless.Transferred | RevokeUnless.Purchased);
         }
 

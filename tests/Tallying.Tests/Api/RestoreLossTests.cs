@@ -65,6 +65,30 @@ public sealed class RestoreLossTests
     }
 
     [Fact]
+    public async Task Restore_AfterRevocations_ReportsThemToWebhooksAgain()
+    {
+        string[] settings = ["--Webhooks:InternalHosts=127.0.0.1"];
+        await using var api = await ApiServer.StartAsync(settings);
+        using var client = api.CreateClient();
+        var kept = await RecoveringReader.CreateCampaignWithTicketAsync(client);
+        await using var hook = await CampaignWebhook.CreateAsync(client, "fair", "ticket_revoked");
+        var backups = CreateBackupService(api);
+        using var backup = new MemoryStream();
+        await backups.WriteAsync(backup, Cancellation);
+        var later = await SendAsync(client, $"{Campaign}/certificates", new { data = new { name = "Grace" } });
+        await SendAsync(client, $"{Campaign}/certificates/{kept}/revoke", body: null);
+        await SendAsync(client, $"{Campaign}/certificates/{later["id"]}/revoke", body: null);
+        await hook.ExpectAsync("ticket_revoked apiKey 1", "ticket_revoked apiKey 1");
+
+        await api.StopAsync();
+        backup.Position = 0;
+        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await api.RestartAsync(settings);
+
+        await hook.ExpectAsync("ticket_revoked system restore 2");
+    }
+
+    [Fact]
     public async Task Restore_AfterACallOff_KeepsItAndCountsTheLostSessions()
     {
         await using var api = await ApiServer.StartAsync(s_mailSettings);

@@ -53,6 +53,7 @@ internal sealed class DateChanges(
     /// <remarks>A ticket that was used, withdrawn or moved by staff since the decision stays as it is.</remarks>
     public async Task CompleteAsync(SignUp change, List<PlaceClaim> claims, CancellationToken cancellationToken)
     {
+        ActorContext.Set(new Actor(ActorKind.Attendee));
         var campaign = change.Campaign;
         var from = claims[0].FormerSessionId!.Value;
         var to = claims[0].SessionId!.Value;

@@ -27,6 +27,7 @@ internal sealed class SignUpTickets(
             return null;
         }
 
+        ActorContext.Set(new Actor(ActorKind.Attendee));
         var booking = GetBooking(secret, signUp.Id) with { BuyerName = signUp.Name, BuyerEmail = signUp.Email };
         List<Guid> ids = [];
         for (var index = 0; index < signUp.Places; index++)

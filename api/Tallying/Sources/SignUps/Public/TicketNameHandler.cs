@@ -62,6 +62,7 @@ internal sealed class TicketNameHandler(
 
         // The mark comes first, so that the name never links this ticket to those of another person.
         await origins.MarkSelfNamedAsync(certificate, CancellationToken.None);
+        ActorContext.Set(new Actor(ActorKind.Attendee));
         var edit = new TicketEdit(Name: name, Expected: saved.GetContent());
         var outcome = await tickets.ChangeAsync(saved.Campaign, certificate, edit);
         return outcome.Status is SaveCertificateStatus.Saved;
