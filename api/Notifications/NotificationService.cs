@@ -9,6 +9,7 @@ internal sealed class NotificationService(
     DeliveryStore deliveries,
     PushHistory history,
     MessageSchedule schedule,
+    ScheduledMessageStore scheduled,
     SeriesReader continuations,
     TopicStore topics,
     UserTokens tokens,
@@ -63,6 +64,34 @@ internal sealed class NotificationService(
             var status = await grains.GetMessageGrain(id).SendAsync(command with { Author = author });
             return status is SendStatus.NotUnique ? throw new ProblemException(PushProblems.MessageIdInUse) : id;
         });
+
+    /// <summary>Replaces the content, times and recipients of a scheduled message.</summary>
+    public Task ReplaceNotificationAsync(Caller caller, string id, NewNotification message, SendMessage command) =>
+        WriteAsync(caller.WithoutPath(), PushAudit.EditNotification, message, async _ =>
+        {
+            if (message.Id is not null && message.Id != id)
+            {
+                throw ProblemException.ForField("id", Translatable("The id must be the one in the path."));
+            }
+
+            await ChangeScheduledAsync(id, () => scheduled.TryReplaceAsync(id, command, CancellationToken.None));
+            await grains.GetMessageGrain(id).WakeAsync();
+            return id;
+        });
+
+    /// <summary>Cancels a scheduled message, so that no one gets it.</summary>
+    public Task CancelNotificationAsync(Caller caller, string id) =>
+        actions.RunRoutineAsync(
+            caller.WithoutPath(),
+            PushAudit.StopNotification,
+            PushScopes.Send,
+            PushHistory.GetMessageReference(id),
+            async () =>
+            {
+                await ChangeScheduledAsync(id, () => scheduled.TryCancelAsync(id, CancellationToken.None));
+                return id;
+            }
+        );
 
     /// <summary>Schedules a message for each date of a rule. A retry with the same key adds nothing.</summary>
     /// <param name="extendedSeries">The series whose rule this one replaces, or null for a new one.</param>
@@ -206,6 +235,19 @@ internal sealed class NotificationService(
 
     private static AuditDetails Describe(GroupMembersRequest members) =>
         members.Users is [var only] ? PushAuditSubjects.User(only ?? "") : PushAuditWords.Users(members.Users.Count);
+
+    private async Task ChangeScheduledAsync(string id, Func<Task<bool>> tryChange)
+    {
+        if (await history.FindMessageAsync(PushHistory.GetMessageReference(id), CancellationToken.None) is null)
+        {
+            throw new ProblemException(PushProblems.NotificationUnknown);
+        }
+
+        if (!await tryChange())
+        {
+            throw new ProblemException(PushProblems.NotificationNotScheduled);
+        }
+    }
 
     private async Task<string> AddDatesAsync(string series, string secret, SendMessage command, SeriesPlan plan)
     {

@@ -70,6 +70,12 @@ internal static class PushProblems
         Translatable("This message is already finished, so there is nothing to stop.")
     );
 
+    public static readonly Problem NotificationNotScheduled = new(
+        "notification_not_scheduled",
+        409,
+        Translatable("Nothing was changed, because this message has already been sent or stopped.")
+    );
+
     public static readonly Problem TopicUnknown = new("topic_unknown", 404, Translatable("There is no such topic."));
 
     public static readonly Problem TopicNameTaken = new(

@@ -27,24 +27,7 @@ internal sealed partial class MessageGrain(
 
     public async Task<SendStatus> SendAsync(SendMessage command)
     {
-        var now = time.GetUtcNow();
-        var total = command.User is null ? command.Users.Length : 1;
-        var due = command.Content.ValidFrom is { } from && from > now ? from : now;
-        var message = new StoredMessage(
-            Id,
-            command.Fingerprint,
-            NotificationContentCodec.Encode(command.Content),
-            now,
-            due,
-            command.Group,
-            command.User,
-            total,
-            new(Notified: 0, Last: null, IsDone: false),
-            PushHistory.GetSearchKey(command.Content),
-            command.Audience,
-            command.Author,
-            command.Content.ValidTo
-        );
+        var message = StoredMessage.Create(Id, command, time.GetUtcNow());
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
         {
@@ -113,7 +96,7 @@ internal sealed partial class MessageGrain(
     {
         try
         {
-            // Staff may have changed a scheduled message since it was read.
+            // Staff or the sender may have changed a scheduled message since it was read.
             var message = stored.IsScheduled
                 ? await messages.TryStartAsync(Id, time.GetUtcNow(), CancellationToken.None)
                 : stored;
@@ -238,13 +221,9 @@ internal sealed partial class MessageGrain(
 
         if (message.Group is { } group)
         {
-            return await groups.ListAsync(
-                group,
-                progress.Last,
-                message.Created,
-                RecipientBatchSize,
-                CancellationToken.None
-            );
+            // A scheduled message goes to the members that the group has when it is sent.
+            DateTimeOffset? joinedBy = message.IsScheduled ? null : message.Created;
+            return await groups.ListAsync(group, progress.Last, joinedBy, RecipientBatchSize, CancellationToken.None);
         }
 
         return await messages.ListRecipientsAsync(Id, progress.Notified, RecipientBatchSize, CancellationToken.None);

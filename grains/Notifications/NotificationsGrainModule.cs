@@ -58,11 +58,15 @@ public sealed class NotificationsGrainModule : IGrainModule
     public void AddStores(IServiceCollection services) =>
         services
             .AddSingleton(new MaskedPrefixes("/sample/device/", "user/user:", "group/group:", "message/message:"))
-            .AddSingleton(new WebhookEventType(DeliveryWebhookEvents.EventType, Translatable("Message failed")))
+            .AddSingleton<WebhookEventType>(DeliveryWebhookEvents.Failed)
+            .AddSingleton<WebhookEventType>(DeliveryWebhookEvents.Unreached)
             .AddSingleton(NotificationSecrets.UserTokenKeys)
             .AddSingleton(NotificationSecrets.VapidKey)
             .AddSingleton<MessageStore>()
             .AddSingleton<MessageSchedule>()
+            .AddSingleton<ScheduledMessageStore>()
+            .AddSingleton<UnreachedReporter>()
+            .AddSingleton<EveryoneInbox>()
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()
             .AddSingleton<NotificationTotals>()

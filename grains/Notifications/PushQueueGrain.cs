@@ -3,8 +3,8 @@ namespace Actors.Notifications;
 /// <inheritdoc cref="IPushQueueGrain"/>
 /// <remarks>
 /// The grain has no stored state of its own: the queue is the <c>push_delivery</c> table. After a crash, the next
-/// activation resends the deliveries that were in flight. The user still sees each notification only once (see
-/// <see cref="TopicHeader"/>).
+/// activation resends the deliveries that were in flight. The user still sees each notification only once, because
+/// a push replaces the notification that has its tag.
 /// </remarks>
 internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,

@@ -11,6 +11,7 @@ internal sealed class UserGrain(
     DeliveryStore deliveries,
     MessageStore messages,
     PushUserStore users,
+    EveryoneInbox everyone,
     UserDataStore userData,
     ActivationLimiter activations,
     TimeProvider time,
@@ -204,6 +205,7 @@ internal sealed class UserGrain(
 
     public async Task<NotificationPage> ListNotificationsAsync(ListNotifications command)
     {
+        await everyone.CatchUpAsync(UserId, CancellationToken.None);
         var page = await Inbox.ListAsync(command);
         if (state.RecordExists || !page.Items.IsEmpty)
         {
@@ -275,8 +277,17 @@ internal sealed class UserGrain(
         }
     }
 
-    public Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId) =>
-        Inbox.WatchAsync(subscription, knownActivationId);
+    public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
+    {
+        if (knownActivationId == Guid.Empty)
+        {
+            // A page has just opened. Its user must be known, so that a message to everyone appears on it at once.
+            await RecordActivityAsync();
+            await everyone.CatchUpAsync(UserId, CancellationToken.None);
+        }
+
+        return await Inbox.WatchAsync(subscription, knownActivationId);
+    }
 
     public Task UnwatchAsync(PageSubscription subscription) => Inbox.UnwatchAsync(subscription);
 

@@ -11,10 +11,7 @@ namespace Actors.Api.Notifications;
 /// <param name="Id">The message id, which makes the request idempotent. If null, an id is generated.</param>
 /// <param name="User">The id of a single recipient.</param>
 /// <param name="Users">The ids of up to 100,000 recipients.</param>
-/// <param name="Group">
-/// The id of the recipient group. A scheduled message omits members who are added, or removed and added again, after
-/// this request.
-/// </param>
+/// <param name="Group">The id of the recipient group. A message goes to the members that it has when it is sent.</param>
 /// <param name="Url">The URL that a click opens.</param>
 /// <param name="Icon">The URL of an icon.</param>
 /// <param name="Image">The URL of a large image.</param>
@@ -26,7 +23,7 @@ namespace Actors.Api.Notifications;
 /// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
 /// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
 /// <param name="TopicId">The public topic whose subscribers receive the message. Unrelated to <c>topic</c>.</param>
-/// <param name="Everyone">Whether to address all public subscribers and all portal users who have a device.</param>
+/// <param name="Everyone">Whether to address all public subscribers and all portal users.</param>
 public sealed record NewNotification(
     [property:
         StringLength(64, MinimumLength = 1),

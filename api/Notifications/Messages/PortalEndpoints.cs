@@ -51,6 +51,29 @@ internal static class PortalEndpoints
             .WithSummary("Returns the progress of a message and the delivery state on each device.")
             .Produces<MessageProgressResponse>()
             .ProducesProblem(StatusCodes.Status404NotFound);
+        messages
+            .MapPut("{id}", ReplaceAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes))
+            .WithExample(Example)
+            .WithName("replaceNotification")
+            .WithAuditAction(PushAudit.EditNotification)
+            .WithSummary(
+                "Replaces the text, times and recipients of a scheduled message. Without `validFrom`, it is sent now."
+            )
+            .Produces<MessageAcceptedResponse>(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        messages
+            .MapPost("{id}/cancel", async (string id, Caller caller, NotificationService notifications) =>
+            {
+                await notifications.CancelNotificationAsync(caller, id);
+                return TypedResults.NoContent();
+            })
+            .WithName("cancelNotification")
+            .WithAuditAction(PushAudit.StopNotification)
+            .WithSummary("Cancels a scheduled message. Its `id` stays in use, so repeating its request sends nothing.")
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
     private static async Task<UserTokenResponse> CreateTokenAsync(
@@ -86,6 +109,23 @@ internal static class PortalEndpoints
 
         var command = message.ToCommand();
         var id = await notifications.SendAsync(caller, message, command, key ?? "");
+        return Accept(id, message, command);
+    }
+
+    private static async Task<IResult> ReplaceAsync(
+        string id,
+        NewNotification message,
+        Caller caller,
+        NotificationService notifications
+    )
+    {
+        var command = message.ToCommand();
+        await notifications.ReplaceNotificationAsync(caller, id, message, command);
+        return Accept(id, message, command);
+    }
+
+    private static IResult Accept(string id, NewNotification message, SendMessage command)
+    {
         var ids =
             message.Users is not null && command.Users.Length <= MaxNotificationIdsInResponse
                 ? command.Users.Select(user => NotificationIds.ForRecipient(id, user)).ToList()

@@ -20,6 +20,6 @@ public sealed record SendMessage(
     NotificationAuthor? Author = null
 )
 {
-    /// <summary>The audience of all public devices and all portal users who have a device. It is stored.</summary>
+    /// <summary>The audience of all public devices and all portal users. It is stored.</summary>
     public const string Everyone = "*";
 }

@@ -33,7 +33,8 @@ internal sealed partial class DeliveryAttempts(
             var pausedUntil = circuitBreaker.GetDevicePausedUntil(delivery.Target.Endpoint);
             if (DeliveryRules.GetResultWithoutAttempt(delivery, wantedFrom, pausedUntil, now) is { } unsent)
             {
-                _unsavedResults.Add((due, unsent, default));
+                var reason = due.IsReplaced ? ExpiryReasons.Replaced : unsent.Reason;
+                _unsavedResults.Add((due, unsent with { Reason = reason }, default));
                 return;
             }
 
@@ -63,8 +64,8 @@ internal sealed partial class DeliveryAttempts(
         _unsavedResults = [];
         try
         {
-            // A portal that falls back to SMS must not spread a message that staff have stopped.
-            var wanted = results.Where(result => !result.Due.IsStopped);
+            // A portal that falls back to SMS must not spread a message that was stopped or replaced.
+            var wanted = results.Where(result => result.Due is { IsStopped: false, IsReplaced: false });
             var events = DeliveryWebhookEvents.FromDeliveries(wanted.Select(result => result.Result));
             await deliveries.StoreResultsAsync(
                 [.. results.Select(result => result.Result)],
@@ -97,7 +98,7 @@ internal sealed partial class DeliveryAttempts(
             PushPayload.CreateShowPayload(delivery.Notification, due.SentAt, content, due.Topic),
             DeliveryRules.GetTtlSeconds(content, delivery, now),
             content.Urgency.ToText(),
-            TopicHeader.Create(delivery, content)
+            TopicHeader.Create(content)
         );
     }
 

@@ -23,6 +23,20 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
     private static readonly string s_inQueueWithPrioritySql =
         $"d.{IsWaitingSql} AND d.origin = @origin AND d.part = @part AND d.priority = ";
 
+    /// <summary>Whether the device of delivery <c>d</c> of message <c>m</c> has a newer one with the same topic.</summary>
+    /// <remarks>
+    /// It is asked when a delivery is due, because a long fan-out can queue the older message last, and the newer one
+    /// can still be stopped.
+    /// </remarks>
+    private static readonly string s_isReplacedSql = $"""
+        CASE WHEN m.topic IS NULL THEN false ELSE EXISTS (
+          SELECT 1 FROM push_delivery later CROSS JOIN push_message newer
+          WHERE later.user_id = d.user_id AND later.device = d.device
+            AND newer.id = later.message AND newer.topic = m.topic
+            AND (newer.due, newer.created, later.place) > (m.due, m.created, d.place)
+            AND (NOT newer.stopped OR later.state = {(int)DeliveryState.Sent})) END
+        """;
+
     private const string DeleteSubscriberSql = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
 
     /// <summary>Returns a queue's due deliveries, ordered by priority and then by due time.</summary>
@@ -43,7 +57,7 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
                     $"""
                     SELECT d.notification, d.user_id, d.device, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
-                      m.due AS sent_at, m.audience, m.topic_name, m.stopped,
+                      m.due AS sent_at, m.audience, m.topic_name, m.stopped, {s_isReplacedSql} AS is_replaced,
                       CASE WHEN m.stopped THEN d.queued ELSE d.expires END AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
                     WHERE {s_inQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
@@ -496,7 +510,8 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         DateTimeOffset SentAt,
         string? Audience,
         string? TopicName,
-        bool Stopped
+        bool Stopped,
+        bool IsReplaced
     )
     {
         public DueDelivery ToDelivery()
@@ -511,10 +526,10 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
                 target,
                 Queued,
                 Due,
-                Expires
+                IsReplaced ? Queued : Expires
             );
             var topic = Audience is null || TopicName is null ? null : new PublicTopic(Audience, TopicName);
-            return new DueDelivery(delivery, Content, Attempts, SentAt, topic, Stopped);
+            return new DueDelivery(delivery, Content, Attempts, SentAt, topic, Stopped, IsReplaced);
         }
     }
 }

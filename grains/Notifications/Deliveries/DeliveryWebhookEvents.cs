@@ -2,11 +2,18 @@ using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
-/// <summary>Creates the webhook events that report failed deliveries.</summary>
+/// <summary>Creates the webhook events that report failed deliveries and unreached users.</summary>
 internal static class DeliveryWebhookEvents
 {
+    public const string TypePrefix = "message.";
+
     /// <summary>The delivery of a notification to a device failed permanently.</summary>
-    public const string EventType = "message.failed";
+    public static WebhookEventType<FailedDelivery> Failed { get; } =
+        new("message.failed", Translatable("Message failed"));
+
+    /// <summary>A notification reached no device of its user.</summary>
+    public static WebhookEventType<UnreachedUsers> Unreached { get; } =
+        new("message.unreached", Translatable("Message reached no device"));
 
     /// <summary>
     /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries to
@@ -29,17 +36,21 @@ internal static class DeliveryWebhookEvents
         DateTimeOffset now
     )
     {
-        // Omit the message ID of a meeting reminder. The ID could be used to look up the message, which contains a
-        // personal join link.
-        var isReminder = notification.Length == 40 && notification.StartsWith("meeting-", StringComparison.Ordinal);
-        var message = isReminder ? null : NotificationIds.GetMessageId(notification);
-        var data = new
-        {
-            message,
-            user,
-            device,
-            state = state.ToString().ToLowerInvariant(),
-        };
-        return WebhookEvent.Create(EventType, $"{notification} {device}", now, data);
+        var message = GetPublishedId(NotificationIds.GetMessageId(notification));
+        var data = new FailedDelivery(message, user, device, state.ToString().ToLowerInvariant());
+        return Failed.Create($"{notification} {device}", now, data);
     }
+
+    /// <param name="sentAt">Distinguishes the message from a deleted one that had its ID.</param>
+    /// <param name="users">From 1 to 1,000 users, none of whom is in another event of this message.</param>
+    public static WebhookEvent FromUnreached(
+        string message,
+        DateTimeOffset sentAt,
+        IReadOnlyList<UnreachedUser> users,
+        DateTimeOffset now
+    ) => Unreached.Create($"{message} {sentAt:O} {users[0].User}", now, new(GetPublishedId(message), users));
+
+    /// <summary>Omits the ID of a push about a meeting, because it could be used to look up a personal join link.</summary>
+    private static string? GetPublishedId(string message) =>
+        message.Length == 40 && message.StartsWith("meeting-", StringComparison.Ordinal) ? null : message;
 }

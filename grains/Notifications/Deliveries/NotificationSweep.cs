@@ -2,12 +2,13 @@ namespace Actors.Notifications;
 
 /// <summary>
 /// A recurring job that wakes any message grain or push queue grain that has work to do. This sends scheduled messages
-/// when they become due, and resumes work that a crash interrupted.
+/// when they become due, and resumes work that a crash interrupted. It also reports unreached users.
 /// </summary>
 internal sealed class NotificationSweep(
     IGrainFactory grains,
     MessageStore messages,
     DeliveryStore deliveries,
+    UnreachedReporter unreached,
     IOptions<PushOptions> options,
     SignalBus signals,
     JobScheduler scheduler,
@@ -23,7 +24,11 @@ internal sealed class NotificationSweep(
     {
         var now = Time.GetUtcNow();
         return FanOut.RunStepsAsync(
-            [() => WakeMessagesAsync(now, cancellationToken), () => WakeQueuesAsync(now, cancellationToken)],
+            [
+                () => WakeMessagesAsync(now, cancellationToken),
+                () => WakeQueuesAsync(now, cancellationToken),
+                () => unreached.RunAsync(cancellationToken),
+            ],
             cancellationToken
         );
     }

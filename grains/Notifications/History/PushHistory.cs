@@ -128,7 +128,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             SELECT {MessageColumns} FROM push_message m
             WHERE NOT done AND m.due > @now AND (m.user_id = @user OR EXISTS (
               SELECT 1 FROM push_group_member g
-              WHERE g.group_id = m.group_id AND g.user_id = @user AND g.added <= m.created))
+              WHERE g.group_id = m.group_id AND g.user_id = @user))
             ORDER BY m.due LIMIT 20
             """,
             new { user, now },

@@ -9,6 +9,9 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
     internal const string AuthorNameSql =
         "CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END";
 
+    /// <summary>The columns of the JSON that <see cref="ToChunks"/> returns.</summary>
+    internal const string ChunkColumns = "chunk integer, users text";
+
     /// <summary>
     /// The number of recipients in each row of <c>push_message_users</c>, where they are stored as a JSON array. One
     /// row per recipient would be too slow for a message with 100,000 recipients.
@@ -26,15 +29,13 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
         CancellationToken cancellationToken
     )
     {
-        var chunks = users
-            .Chunk(RecipientsPerRow)
-            .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
-        var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
+        var chunkRows = tables.JsonRowsSql("@chunks", ChunkColumns);
         var insert = new SqlStatement(
             $"""
-            INSERT INTO push_message ({Columns}, reference, search_key, valid_to, topic_name, author_id, author_name)
+            INSERT INTO push_message ({Columns}, reference, search_key, valid_to, topic, topic_name, author_id,
+                author_name)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
-                @Audience, @Series, @reference, @SearchKey, @ValidTo,
+                @Audience, @Series, @reference, @SearchKey, @ValidTo, @Topic,
                 (SELECT t.name FROM push_topic t WHERE t.id = @Audience), @authorId,
                 {AuthorNameSql})
               ON CONFLICT DO NOTHING;
@@ -61,10 +62,11 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
                 message.Audience,
                 message.Series,
                 message.ValidTo,
+                message.Topic,
                 authorId = message.Author?.Id,
                 authorName = message.Author?.Name,
                 reference = PushHistory.GetMessageReference(message.Id),
-                chunks = JsonSerializer.Serialize(chunks),
+                chunks = ToChunks(users),
             }
         );
         var stored = await tables.WriteAndSignalAsync<MessageRow>(
@@ -236,6 +238,16 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
             new { before, limit },
             cancellationToken
         );
+
+        // A notification that EveryoneInbox added late is not among the oldest rows of its table.
+        await tables.WriteAsync(
+            $"""
+            DELETE FROM notification WHERE message IN (
+              SELECT id FROM push_message WHERE id IN {tables.JsonValuesSql("@ids")} AND audience = @everyone)
+            """,
+            new { ids = JsonSerializer.Serialize(ids), everyone = SendMessage.Everyone },
+            cancellationToken
+        );
         await DeleteAsync(ids, cancellationToken);
         return ids.Length;
     }
@@ -266,6 +278,14 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
             cancellationToken
         );
     }
+
+    /// <summary>Returns a list of recipients as rows for <c>push_message_users</c>, in JSON.</summary>
+    internal static string ToChunks(ImmutableArray<string> users) =>
+        JsonSerializer.Serialize(
+            users
+                .Chunk(RecipientsPerRow)
+                .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) })
+        );
 
     private sealed record SentRow(string? UserId, DateTimeOffset Due);
 

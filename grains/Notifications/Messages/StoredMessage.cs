@@ -15,6 +15,7 @@ namespace Actors.Notifications;
 /// <param name="Author">Only <see cref="PushHistory"/> reads it back.</param>
 /// <param name="ValidTo">The expiry in the content, for queries. It is not read back.</param>
 /// <param name="Series">The series of a message that <see cref="MessageSchedule"/> added, or null.</param>
+/// <param name="Topic">The topic in the content, for queries. It is not read back.</param>
 public sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
@@ -29,8 +30,28 @@ public sealed record StoredMessage(
     string? Audience = null,
     NotificationAuthor? Author = null,
     DateTimeOffset? ValidTo = null,
-    string? Series = null
+    string? Series = null,
+    string? Topic = null
 )
 {
     public bool IsScheduled => Due > Created || Series is not null;
+
+    /// <summary>Creates the row for a request, with no recipient notified yet.</summary>
+    internal static StoredMessage Create(string id, SendMessage command, DateTimeOffset now) =>
+        new(
+            id,
+            command.Fingerprint,
+            NotificationContentCodec.Encode(command.Content),
+            now,
+            command.Content.ValidFrom is { } from && from > now ? from : now,
+            command.Group,
+            command.User,
+            command.User is null ? command.Users.Length : 1,
+            new(Notified: 0, Last: null, IsDone: false),
+            PushHistory.GetSearchKey(command.Content),
+            command.Audience,
+            command.Author,
+            command.Content.ValidTo,
+            Topic: command.Content.Topic
+        );
 }

@@ -97,7 +97,7 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
         var subjects = spellings.Select(PushAuditSubjects.User).Concat(spellings.Select(PushAuditSubjects.Group));
         var traces = new RecordTraces
         {
-            Webhooks = [new WebhookTrace(DeliveryWebhookEvents.EventType, "user", id)],
+            Webhooks = [new WebhookTrace(DeliveryWebhookEvents.TypePrefix, "user", id)],
             Audit = [.. subjects.Select(subject => new AuditTrace(subject))],
         };
         return Task.FromResult(traces);

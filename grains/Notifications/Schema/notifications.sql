@@ -2,7 +2,7 @@
 
 -- Recipients ----------------------------------------------------------------------------------------------------------
 
--- The users who have grain state. A row is written before the state, and deleted after it.
+-- The users who have grain state or open their list. A row is written before the state, and deleted after it.
 -- active_at: when the user or one of their devices was last active, accurate to a day.
 CREATE TABLE push_user (
   user_id   $key$  NOT NULL PRIMARY KEY,
@@ -83,7 +83,7 @@ CREATE INDEX push_topic_device_device ON push_topic_device (device);
 -- topic_name: the name that the message's topic had when the message was written.
 -- withdrawn: the subscription page no longer shows the message.
 -- series: shared by the dates of a repeated message, which have a row each. Their "created" equals "due", so that they
---   enter the history on their date, and reach the members that a group has then.
+--   enter the history on their date.
 -- time_zone: the zone in which the times of such a date were computed.
 -- awaits_extension: this is the last date of a long series, and staff have not said that it may end.
 -- started: the fan-out of a scheduled message has read the content, which can therefore no longer be edited.
@@ -91,36 +91,40 @@ CREATE INDEX push_topic_device_device ON push_topic_device (device);
 -- expired: the message expired before its fan-out was complete.
 -- original_start: the local time in ISO 8601 that the series' rule gave this date, or NULL if the rule came later.
 -- own_parts: the MessageParts that were edited for this date alone, and that edits of the series therefore keep.
+-- topic: a copy of the content's key by which a newer message replaces this one. It is unrelated to public topics.
+-- edited_fingerprint: that of the request with which the sender last replaced the scheduled message.
 CREATE TABLE push_message (
-  id               $key$   NOT NULL PRIMARY KEY,
-  fingerprint      $bytes$ NOT NULL,
-  content          $bytes$ NOT NULL,
-  created          bigint  NOT NULL,
-  due              bigint  NOT NULL,
-  group_id         $key$,
-  user_id          $key$,
-  total            integer NOT NULL,
-  told             integer NOT NULL,
-  last             $key$,
-  done             boolean NOT NULL,
-  reference        $key$,
-  search_key       text,
-  audience         $key$,
-  stopped          boolean NOT NULL DEFAULT false,
-  purged           boolean NOT NULL DEFAULT false,
-  author_id        $key$,
-  author_name      text,
-  topic_name       text,
-  withdrawn        boolean NOT NULL DEFAULT false,
-  series           $key$,
-  time_zone        text,
-  awaits_extension boolean NOT NULL DEFAULT false,
-  started          boolean NOT NULL DEFAULT false,
-  edited_at        bigint,
-  valid_to         bigint,
-  expired          boolean NOT NULL DEFAULT false,
-  original_start   $key$,
-  own_parts        integer NOT NULL DEFAULT 0
+  id                 $key$   NOT NULL PRIMARY KEY,
+  fingerprint        $bytes$ NOT NULL,
+  content            $bytes$ NOT NULL,
+  created            bigint  NOT NULL,
+  due                bigint  NOT NULL,
+  group_id           $key$,
+  user_id            $key$,
+  total              integer NOT NULL,
+  told               integer NOT NULL,
+  last               $key$,
+  done               boolean NOT NULL,
+  reference          $key$,
+  search_key         text,
+  audience           $key$,
+  stopped            boolean NOT NULL DEFAULT false,
+  purged             boolean NOT NULL DEFAULT false,
+  author_id          $key$,
+  author_name        text,
+  topic_name         text,
+  withdrawn          boolean NOT NULL DEFAULT false,
+  series             $key$,
+  time_zone          text,
+  awaits_extension   boolean NOT NULL DEFAULT false,
+  started            boolean NOT NULL DEFAULT false,
+  edited_at          bigint,
+  valid_to           bigint,
+  expired            boolean NOT NULL DEFAULT false,
+  original_start     $key$,
+  own_parts          integer NOT NULL DEFAULT 0,
+  topic              $key$,
+  edited_fingerprint $bytes$
 );
 
 CREATE INDEX push_message_unfinished ON push_message (due) WHERE NOT done;
@@ -160,6 +164,7 @@ CREATE UNIQUE INDEX push_message_users_chunk ON push_message_users (message, chu
 -- mark: 0 new, 1 acknowledged, 2 forgotten.
 -- devices: JSON. The user's devices at the time, and what held the notification back from each.
 -- replacement_key: the user's next notification with the same key replaces this one, whose key is then set to NULL.
+-- awaits_outcome: UnreachedReporter has yet to decide whether it causes a webhook event.
 CREATE TABLE notification (
   place           $id$,
   user_id         $key$    NOT NULL,
@@ -170,12 +175,14 @@ CREATE TABLE notification (
   mark            smallint NOT NULL DEFAULT 0,
   marked_at       bigint,
   devices         text,
-  replacement_key $key$
+  replacement_key $key$,
+  awaits_outcome  boolean  NOT NULL DEFAULT false
 );
 
 CREATE UNIQUE INDEX notification_id ON notification (user_id, id);
 CREATE INDEX notification_list ON notification (user_id, created, id) WHERE mark < 2;
 CREATE INDEX notification_message ON notification (message, user_id);
+CREATE INDEX notification_awaiting ON notification (message, user_id) WHERE awaits_outcome;
 
 -- The Web Push queue: one notification for one device. origin, part: the queue, by push service.
 -- priority: 0 for a message to one user, 1 for a message to many.

@@ -41,14 +41,21 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
             cancellationToken
         );
 
-    /// <summary>Returns a page of the portal users who have a device.</summary>
+    /// <summary>Returns a page of the known portal users, with or without a device.</summary>
+    /// <remarks>
+    /// An earlier notification does not make a user known, because each message would then renew the user's retention.
+    /// <see cref="EveryoneInbox"/> serves the others.
+    /// </remarks>
     internal ValueTask<ImmutableArray<string>> ListUsersAsync(
         string? after,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<string>(
-            $"SELECT DISTINCT user_id {FromPortalDevicesSql} AND user_id > @after ORDER BY user_id LIMIT @limit",
+            $"""
+            {SelectUsersSql("push_user")} UNION {SelectUsersSql("push_subscriber")}
+            UNION {SelectUsersSql("push_group_member")} ORDER BY user_id LIMIT @limit
+            """,
             new { after = after ?? "", limit },
             cancellationToken
         );
@@ -100,6 +107,13 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
         );
     }
 
+    private static string SelectUsersSql(string table) =>
+        $"""
+            SELECT user_id FROM (
+              SELECT DISTINCT user_id FROM {table} WHERE user_id > @after AND user_id NOT LIKE '{ReservedUserIds.Prefix}%'
+              ORDER BY user_id LIMIT @limit) AS page
+            """;
+
     private sealed record FailureRow(
         bool Stopped,
         DeliveryState State,
@@ -115,6 +129,7 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
                 DeliveryState.Gone => PushFate.Unsubscribed,
                 DeliveryState.Failed => PushFate.Refused,
                 _ when Stopped => PushFate.Stopped,
+                _ when Reason is ExpiryReasons.Replaced => PushFate.Replaced,
                 _ when Status is 401 or 403 => PushFate.KeysRefused,
                 DeliveryState.Expired => PushFate.Expired,
                 _ => PushFate.Retrying,

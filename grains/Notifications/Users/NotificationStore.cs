@@ -216,8 +216,9 @@ internal sealed class NotificationStore : IDisposable
         var insert = new SqlStatement(
             $"""
             {DeliveryInsertSql.BuildInsertSql(_tables, IsNew)};
-            INSERT INTO notification ({Tables.GetColumnNames(Columns)})
-              SELECT * FROM {_tables.JsonRowsSql("@notifications", Columns)} WHERE true
+            INSERT INTO notification ({Tables.GetColumnNames(Columns)}, awaits_outcome)
+              SELECT {Tables.GetColumnNames(Columns)}, awaits_outcome AND {UnreachedReporter.IsSubscribedSql}
+              FROM {_tables.JsonRowsSql("@notifications", $"{Columns}, awaits_outcome boolean")} WHERE true
               ON CONFLICT DO NOTHING RETURNING user_id, id
             """,
             new { notifications = ToJson(notifications), deliveries = DeliveryInsertSql.ToJson([.. deliveries]) }
@@ -260,6 +261,7 @@ internal sealed class NotificationStore : IDisposable
                 valid_to = ColumnTypes.ToTicks(notification.ValidTo),
                 devices = ColumnTypes.ToJson(notification.Devices ?? []),
                 replacement_key = notification.ReplacementKey,
+                awaits_outcome = notification.AwaitsOutcome,
             })
         );
 

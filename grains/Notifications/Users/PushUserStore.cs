@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Lists the users who have grain state or read their list, with the time of their last activity.</summary>
+/// <summary>Lists the users who have grain state or open their list, with the time of their last activity.</summary>
 internal sealed class PushUserStore(Tables tables)
 {
     public async ValueTask RecordActivityAsync(string user, DateTimeOffset at, CancellationToken cancellationToken) =>

@@ -12,6 +12,7 @@ namespace Actors.Notifications;
 /// <param name="ReplacementKey">
 /// If set, the notification replaces the user's earlier one with this key. It is not read back.
 /// </param>
+/// <param name="AwaitsOutcome">Whether <see cref="UnreachedReporter"/> is to follow it. It is not read back.</param>
 internal sealed record StoredNotification(
     string User,
     string Id,
@@ -19,5 +20,6 @@ internal sealed record StoredNotification(
     DateTimeOffset Created,
     DateTimeOffset? ValidTo,
     IReadOnlyList<NotifiedDevice>? Devices = null,
-    string? ReplacementKey = null
+    string? ReplacementKey = null,
+    bool AwaitsOutcome = false
 );

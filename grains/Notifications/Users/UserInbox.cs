@@ -27,7 +27,8 @@ internal sealed class UserInbox(
             command.Created,
             command.Content.ValidTo,
             DeliveryPlan.CreateDeviceSnapshots(user.Devices, plan),
-            replacementKey
+            replacementKey,
+            UnreachedReporter.Covers(userId)
         );
         var isAdded = await notifications.AddAsync(notification, plan, CancellationToken.None);
         var isExpired = command.Content.ValidTo <= time.GetUtcNow();
@@ -179,7 +180,8 @@ internal sealed class UserInbox(
             userId,
             Total: 1,
             new MessageProgress(Notified: 1, Last: null, IsDone: true),
-            PushHistory.GetSearchKey(content)
+            PushHistory.GetSearchKey(content),
+            Topic: content.Topic
         );
         await messages.AddAsync(message, [], CancellationToken.None);
     }

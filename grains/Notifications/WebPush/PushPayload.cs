@@ -83,7 +83,9 @@ internal static class PushPayload
             new
             {
                 envelope.Id,
-                Tag = content.Topic is { } topic ? "topic:" + topic : envelope.Id,
+
+                // A browser can get a message both as a public subscriber and as a user's device, with different IDs.
+                Tag = content.Topic is { } topic ? "topic:" + topic : NotificationIds.GetMessageId(envelope.Id),
                 Timestamp = envelope.SentAt.ToUnixTimeMilliseconds(),
                 envelope.TopicId,
                 content.Origin,

@@ -20,6 +20,20 @@ public sealed class NotificationStepsTests
         Assert.Equal([OldDatabase.Now, null, null], rows.Select(row => row.Get<DateTimeOffset?>("valid_to")));
     }
 
+    [Fact]
+    public void Topic_OnlyInTheContent_IsCopiedToItsColumn()
+    {
+        using var database = new OldDatabase("3.0/741-notifications-topics");
+        AddMessage(database, "a", """{"topic":"permit-42"}""", OldDatabase.Now);
+        AddMessage(database, "b", "{}", OldDatabase.Now);
+        AddMessage(database, "damaged", "{", OldDatabase.Now);
+
+        database.RunStep();
+
+        var rows = database.Data.Query("SELECT id FROM push_message WHERE topic = 'permit-42'");
+        Assert.Equal("a", Assert.Single(rows).Get<string>("id"));
+    }
+
     /// <param name="series">Weekly dates, each as its summary, its hour in Paris, and its edit or 0 for none.</param>
     [Theory]
     [InlineData("Bin 18 0, Easter 18 1, Bin 18 0", new[] { 0, Summary, 0 })]

@@ -37,7 +37,7 @@ public sealed class DeliveryTests(PushApi api)
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), message.Json), message.Text);
         Assert.Equal((device.Browser.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
         Assert.InRange(int.Parse(message.Headers["ttl"], CultureInfo.InvariantCulture), 3_500, 3_600);
-        Assert.Equal(32, message.Headers["topic"].Length);
+        Assert.False(message.Headers.ContainsKey("topic"));
         var delivery = await api.WaitForDeliveryAsync(id, "sent");
         Assert.Equal(
             (device.Id, 1, 201),

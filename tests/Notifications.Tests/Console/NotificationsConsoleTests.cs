@@ -123,7 +123,6 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         }
 
         await page.FillAsync("Scheduled time", "2099-07-14T08:30");
-        page.ShouldShow("Members who are added later will not receive this message.");
         await page.SubmitAsync();
 
         Assert.StartsWith("Scheduled for", page.GetDefinitionValue("Status"), StringComparison.Ordinal);

@@ -11,7 +11,7 @@ internal sealed record Device(string Id, Person User, Browser Browser, string En
 }
 
 /// <summary>A message in a user's list.</summary>
-/// <param name="IsUncertain">Whether the user may have lost the last device at the moment of sending.</param>
+/// <param name="IsUncertain">Whether the product may not have known the user when it sent a message to everyone.</param>
 internal sealed record Notification(
     NotificationMark Mark = NotificationMark.None,
     bool IsReplaced = false,
@@ -100,8 +100,19 @@ internal sealed class Ledger
 
     public bool HasTopic(string? id) => Topics.Values.Any(topic => topic.Id == id);
 
-    public bool IsInGroup(Person user, Message message) =>
-        message.To is Audience.ToGroup && Members.TryGetValue(user, out var joined) && joined <= message.MembersAsOf;
+    public bool IsInGroup(Person user, Message message) => message.To is Audience.ToGroup && Members.ContainsKey(user);
+
+    /// <summary>A user who opens the list finds each valid message to everyone, whenever it was sent.</summary>
+    public void OpenList(Person user, DateTimeOffset now)
+    {
+        var sent = FindMessages(message =>
+            message is { To: Audience.ToEveryone, HasStarted: true, IsStopped: false, IsWithdrawn: false }
+        );
+        foreach (var message in sent.Where(message => message.IsValidAt(now)))
+        {
+            Notifications.TryAdd((message.Reference, user), new());
+        }
+    }
 
     public void DeleteMessages(Func<Message, bool> condition)
     {

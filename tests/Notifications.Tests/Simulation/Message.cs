@@ -20,6 +20,9 @@ internal sealed record Message(string Reference, Audience To, Senders Sender, st
 
     public bool IsUrgent { get; init; }
 
+    /// <summary>Whether it has the one <c>topic</c> that the portal uses, by which a newer message replaces it.</summary>
+    public bool HasTopic { get; init; }
+
     public DateTimeOffset? ValidTo { get; init; }
 
     public TimeSpan TimeToLive { get; init; } = TimeSpan.FromDays(1);
@@ -70,9 +73,6 @@ internal sealed record Message(string Reference, Audience To, Senders Sender, st
 
     /// <summary>The end of the attempts to deliver it.</summary>
     public DateTimeOffset ExpiresAt => ValidTo < Due + TimeToLive ? ValidTo.Value : Due + TimeToLive;
-
-    /// <summary>A series reaches the group's members of each date. Another message gains no recipients.</summary>
-    public DateTimeOffset MembersAsOf => Series is null ? WrittenAt : Due;
 
     /// <summary>Returns the local time that staff chose for it.</summary>
     public DateTime GetTypedTime(TimeZoneInfo zone) =>

@@ -67,6 +67,7 @@ internal static class MessageSteps
             Everyone = message.To is Audience.ToEveryone,
             Url = message.Link,
             Urgency = message.IsUrgent ? "high" : null,
+            Topic = message.HasTopic ? "news" : null,
             ValidFrom = message.Due > message.WrittenAt ? message.Due : null,
             ValidTo = message.ValidTo,
         };
@@ -82,8 +83,14 @@ internal static class MessageSteps
 
 /// <summary>The portal sends a message.</summary>
 [Step(StepAttribute.Basics, "POST /api/notifications", Weight = 35)]
-internal sealed record Send(Audience To, Timing Timing, Lifetime Lifetime, bool IsUrgent, bool HasShortTtl)
-    : Step<TownWorld>
+internal sealed record Send(
+    Audience To,
+    Timing Timing,
+    Lifetime Lifetime,
+    bool IsUrgent,
+    bool HasShortTtl,
+    bool HasTopic
+) : Step<TownWorld>
 {
     protected override bool IsPossibleIn(TownWorld world) => world.CanAddress(To) && !(IsUrgent && HasShortTtl);
 
@@ -94,6 +101,7 @@ internal sealed record Send(Audience To, Timing Timing, Lifetime Lifetime, bool 
         {
             Id = draft.Title,
             IsUrgent = IsUrgent,
+            HasTopic = HasTopic,
             TimeToLive = HasShortTtl ? TimeSpan.FromHours(4) : draft.TimeToLive,
         };
         var request = message.ToRequest() with { Ttl = HasShortTtl ? (int)message.TimeToLive.TotalSeconds : null };

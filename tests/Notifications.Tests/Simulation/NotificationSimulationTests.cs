@@ -43,6 +43,60 @@ public sealed class NotificationSimulationTests : SimulationTests
         };
 
     [Fact]
+    public Task Send_ScheduledForAGroup_GoesToTheMembersOfItsTime() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            Send(ToGroup, InAnHour, Lasting)
+            ChangeGroup(ReplaceWith, Bob)
+            Wait(AnHour)
+            Wait(TenMinutes)
+            """
+        );
+
+    [Fact]
+    public Task Send_TwiceWithOneTopicDuringAnOutage_PushesOnlyTheNewer() =>
+        ReplayAsync(
+            """
+            Town(MidJune, IsUnreliable: true)
+            Send(ToEveryone, Now, Lasting, HasTopic: true)
+            Wait(TenMinutes)
+            Send(ToEveryone, Now, Lasting, HasTopic: true)
+            Wait(TenMinutes)
+            RepairPushService()
+            Wait(AnHour)
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
+    public Task Send_ToEveryone_IsListedForAnUnknownUser() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            EraseUser(Bob)
+            Send(ToEveryone, Now, Lasting)
+            Read(Bob, First, DismissOnPage)
+            EraseUser(Ada)
+            """
+        );
+
+    [Fact]
+    public Task Restore_AfterTheSenderChangedItsMessages_KeepsTheCancellation() =>
+        ReplayAsync(
+            """
+            Town(MidJune)
+            Send(ToAda, InAnHour, Lasting)
+            Send(ToBins, Tomorrow, Lasting)
+            BackUp()
+            Cancel(First)
+            Replace(Last, Now, Lasting)
+            Restore()
+            Wait(AnHour)
+            """
+        );
+
+    [Fact]
     public Task WriteSeries_InASkippedHour_KeepsTheTypedTime() =>
         ReplayAsync(
             """

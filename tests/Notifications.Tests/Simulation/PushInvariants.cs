@@ -73,14 +73,13 @@ internal sealed class PushInvariants(TownWorld world)
     private void StartForUser(Message message, Person user, DateTimeOffset now)
     {
         var devices = Ledger.Devices.Values.Where(device => device.User == user).ToList();
-        var isReachedAsAnyone = message.To is Audience.ToEveryone && devices.Count > 0;
+        var isReachedAsAnyone = message.To is Audience.ToEveryone;
         if (!isReachedAsAnyone && !message.Users.Contains(user) && !Ledger.IsInGroup(user, message))
         {
             return;
         }
 
-        var isUncertain =
-            isReachedAsAnyone && devices.TrueForAll(device => world.PushService.HasEnded(device.Endpoint));
+        var isUncertain = isReachedAsAnyone && devices.Count == 0 && !Ledger.Members.ContainsKey(user);
         Ledger.Notifications[(message.Reference, user)] = new(IsUncertain: isUncertain);
         foreach (var device in devices.Where(device => device.IsOn && (message.TestedDevice ?? device.Id) == device.Id))
         {
@@ -123,11 +122,23 @@ internal sealed class PushInvariants(TownWorld world)
             Ledger.Pushes[key] = push with
             {
                 EndedBy = FindEnd(key, push),
-                IsOptional = push.IsOptional || IsMuted(key),
+                IsOptional =
+                    push.IsOptional
+                    || IsMuted(key)
+                    || FindOthersOfTopic(key).Exists(other => other.Due >= Ledger.Messages[key.Reference].Due),
                 HeldUntil = quietEnd > world.Now || push.HeldUntil > world.Now ? quietEnd : push.HeldUntil,
             };
         }
     }
+
+    /// <summary>Returns the other messages that have a push's topic, and a push to the same device.</summary>
+    private List<Message> FindOthersOfTopic(PushKey key) =>
+        Ledger.FindMessages(other =>
+            other.HasTopic
+            && Ledger.Messages[key.Reference].HasTopic
+            && other.Reference != key.Reference
+            && Ledger.Pushes.ContainsKey(new(other.Reference, key.Target))
+        );
 
     private string? FindEnd(PushKey key, OwedPush push)
     {
@@ -179,6 +190,21 @@ internal sealed class PushInvariants(TownWorld world)
         Invariant.Holds("notifications: a push is due, and its device subscribed", push is not null, evidence);
         Invariant.Holds($"notifications: no push after {push.EndedBy}", push.EndedBy is null, evidence);
         Invariant.Holds("notifications: no push before its time", attempt.At >= message.Due, evidence);
+        Invariant.Holds(
+            "notifications: no push after a newer message with its topic",
+            !FindOthersOfTopic(key)
+                .Exists(other =>
+                    other is { IsStopped: false, IsWithdrawn: false }
+                    && other.Due > message.Due
+                    && attempt.At - Ledger.Pushes[new(other.Reference, key.Target)].OwedSince > s_onTime
+                ),
+            evidence
+        );
+        Invariant.Holds(
+            "messages: only a push with a topic has the header",
+            message.IsFromPublik || message.HasTopic == (attempt.Request.Topic is not null),
+            evidence
+        );
         Invariant.Holds("notifications: no push after its expiry", attempt.At < push.ExpiresAt, evidence);
         Invariant.Holds(
             "notifications: a retry waits as long as the push service asked",

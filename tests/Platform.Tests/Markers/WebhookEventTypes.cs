@@ -27,6 +27,9 @@ public static class WebhookEventTypes
     /// <summary>The delivery of a notification to a device failed permanently.</summary>
     public const string MessageFailed = "message.failed";
 
+    /// <summary>A notification reached no device of its user.</summary>
+    public const string MessageUnreached = "message.unreached";
+
     /// <summary>An alert was opened for a dossier.</summary>
     public const string AlertOpened = "alert.opened";
 

@@ -96,8 +96,13 @@ public sealed partial class WebhookTests : IAsyncLifetime
         Assert.Equal("123-456789 101", $"{alert["dossier"]} {alert["code"]}");
         var message = await WaitForWebhookEventAsync("message.failed");
         Assert.Equal("m1 ada failed", $"{message["message"]} {message["user"]} {message["state"]}");
+        Assert.Equal(
+            """{"message":"m1","items":[{"user":"ada","reason":"undelivered"}]}""",
+            (await WaitForWebhookEventAsync("message.unreached")).ToJsonString()
+        );
         await NotifyAsync($"meeting-{Guid.NewGuid():N}");
         Assert.Null((await WaitForWebhookEventAsync("message.failed"))["message"]);
+        Assert.Null((await WaitForWebhookEventAsync("message.unreached"))["message"]);
     }
 
     [Fact]

@@ -69,9 +69,9 @@ internal sealed class PushScenario : IAsyncDisposable
             cancellationToken
         );
 
-        var topics = new Dictionary<string, string>(StringComparer.Ordinal);
+        var tags = new Dictionary<string, string>(StringComparer.Ordinal);
         var keys = new HashSet<string>(StringComparer.Ordinal);
-        while (topics.Count < UserCount || _service.HasUnreadMessages)
+        while (tags.Count < UserCount || _service.HasUnreadMessages)
         {
             var message = await _service.WaitForNextMessageAsync(cancellationToken);
             keys.Add(
@@ -84,9 +84,9 @@ internal sealed class PushScenario : IAsyncDisposable
                     .Key
             );
 
-            // A resent message must keep its Topic header, so that the browser shows it only once.
-            topics.TryAdd(message.Endpoint, message.Headers["topic"]);
-            Assert.Equal(topics[message.Endpoint], message.Headers["topic"]);
+            // A resent message must keep its tag, so that the browser shows it only once.
+            tags.TryAdd(message.Endpoint, (string)message.Json["tag"]!);
+            Assert.Equal(tags[message.Endpoint], (string)message.Json["tag"]!);
         }
 
         Assert.Single(keys);

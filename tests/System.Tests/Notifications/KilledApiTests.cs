@@ -58,11 +58,11 @@ public sealed class KilledApiTests
             pushes.Add(await api.WaitForPushedMessageAsync());
         }
 
-        // A resent push message must keep its Topic header, so that the browser shows it only once.
+        // A resent push message must keep its tag, so that the browser shows it only once.
         var byDevice = pushes
-            .GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal)
+            .GroupBy(push => push.Endpoint, push => (string)push.Json["tag"]!, StringComparer.Ordinal)
             .ToList();
         Assert.Equal(subscribers.Count, byDevice.Count);
-        Assert.All(byDevice, topics => Assert.Single(topics.Distinct(StringComparer.Ordinal)));
+        Assert.All(byDevice, tags => Assert.Single(tags.Distinct(StringComparer.Ordinal)));
     }
 }

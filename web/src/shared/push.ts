@@ -209,9 +209,10 @@ export function parsePushPayload(text: string) {
  */
 export function getReplacementOptions(payload: PushPayload | null): { tag: string; renotify: boolean } {
   if (payload === null) return { tag: 'actors', renotify: false };
-  if (payload.tag !== payload.id) return { tag: payload.tag, renotify: true };
   // A recipient's notification ID is the message ID, a dot and a hash.
-  return { tag: payload.id.replace(/\..*/, ''), renotify: payload.isRepeated };
+  const messageId = payload.id.replace(/\..*/, '');
+  if (payload.tag !== payload.id && payload.tag !== messageId) return { tag: payload.tag, renotify: true };
+  return { tag: messageId, renotify: payload.isRepeated };
 }
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>

@@ -6,6 +6,7 @@ internal sealed partial class MarkerScenario
     {
         foreach (var person in Users)
         {
+            await PlantUnreachedAsync(person);
             await PlantDevicesAsync(person);
             var message = new
             {
@@ -39,6 +40,19 @@ internal sealed partial class MarkerScenario
                 summary = "Open again",
             }
         );
+    }
+
+    /// <summary>Sends a message to a user who has no device yet, which causes a webhook.</summary>
+    private async Task PlantUnreachedAsync(MarkedPerson person)
+    {
+        var message = new
+        {
+            user = person.Mark("user"),
+            origin = "town",
+            summary = "Welcome",
+        };
+        var id = (string)(await PostAsync("/api/notifications", message))["id"]!;
+        await _admin.GetUntilAsync($"/api/notifications/{id}", status => (bool)status["done"]!);
     }
 
     /// <summary>Subscribes a named device, and one that the push service has dropped, which causes a webhook.</summary>

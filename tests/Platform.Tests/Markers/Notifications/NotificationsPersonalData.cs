@@ -4,7 +4,7 @@ namespace Actors.ApiKit;
 
 internal sealed class NotificationsPersonalData : ModulePersonalData
 {
-    public override string[] WebhookEvents => [WebhookEventTypes.MessageFailed];
+    public override string[] WebhookEvents => [WebhookEventTypes.MessageFailed, WebhookEventTypes.MessageUnreached];
 
     public override StorageDeclaration[] Tables =>
         [

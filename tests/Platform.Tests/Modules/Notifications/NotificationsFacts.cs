@@ -13,6 +13,8 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.send                 POST   /api/notification/add/
             push.send                 POST   /api/notifications/
             push.send                 GET    /api/notifications/{id}
+            push.send                 PUT    /api/notifications/{id}
+            push.send                 POST   /api/notifications/{id}/cancel
             push.manage               GET    /api/push/messages
             push.manage               GET    /api/push/messages/{reference}
             push.manage               GET    /api/push/messages/{reference}/recipients

@@ -1,0 +1,3 @@
+namespace Actors.Notifications.Tests.Stores;
+
+public sealed class SqliteSendingTests : SendingConformance<SqliteHarness>;

@@ -1,0 +1,5 @@
+using Actors.Notifications.Tests.Stores;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresUnreachedTests : UnreachedConformance<PostgresHarness>;
