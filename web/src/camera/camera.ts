@@ -1,3 +1,5 @@
+import { localData } from '../ui/site-data';
+
 export type CameraErrorKind = 'denied' | 'missing' | 'busy' | 'failed';
 
 export class CameraError extends Error {
@@ -21,16 +23,20 @@ const errorKinds: Readonly<Record<string, CameraErrorKind>> = {
 /** `play` never settles if the camera delivers no frame, as during a video call. */
 const maxFirstFrameWaitMs = 5_000;
 
-/** Streams one camera at a time into a video element. */
+const choiceKey = 'actors.camera';
+const choiceLabelKey = 'actors.camera-label';
+
+/** Streams one camera at a time into a video element. The device remembers which one its user has chosen. */
 export class Camera {
   private stream: MediaStream | null = null;
-  private deviceId: string | null = null;
   /** Incremented at each stop, so that a stream that opens afterwards is discarded. */
   private generation = 0;
 
+  /** @param usesChoice False on a page without a switch, which always opens the rear camera. */
   constructor(
     private readonly video: HTMLVideoElement,
     private readonly onEnded: () => void,
+    private readonly usesChoice = true,
   ) {}
 
   get isOn(): boolean {
@@ -65,7 +71,7 @@ export class Camera {
     } catch (error) {
       if (generation !== this.generation) return;
       this.stop();
-      throw new CameraError(errorKinds[error instanceof Error ? error.name : ''] ?? 'failed', error);
+      throw new CameraError(getErrorKind(error), error);
     }
   }
 
@@ -86,9 +92,14 @@ export class Camera {
   /** Switches to the device's next camera. */
   async switchToNext(): Promise<void> {
     const cameras = await this.listCameras();
-    const current = this.track?.getSettings().deviceId;
+    // Counting from the chosen camera gets past one that does not open.
+    const current = findChosen(cameras)?.deviceId ?? this.track?.getSettings().deviceId;
     const index = cameras.findIndex(({ deviceId }) => deviceId === current);
-    this.deviceId = cameras[(index + 1) % cameras.length]?.deviceId ?? null;
+    const next = cameras[(index + 1) % cameras.length];
+    if (next) {
+      localData.setItem(choiceKey, next.deviceId);
+      localData.setItem(choiceLabelKey, next.label);
+    }
     await this.start();
   }
 
@@ -101,14 +112,15 @@ export class Camera {
     const requestStream = (constraints: MediaTrackConstraints) =>
       navigator.mediaDevices.getUserMedia({ video: { ...constraints, ...size }, audio: false });
     const rearCamera = { facingMode: { ideal: 'environment' } };
-    if (this.deviceId === null) return requestStream(rearCamera);
+    const storedId = localData.getItem(choiceKey);
+    if (storedId === null || !this.usesChoice) return requestStream(rearCamera);
     try {
-      return await requestStream({ deviceId: { exact: this.deviceId } });
+      // Before the user has allowed access, the list has neither IDs nor labels.
+      const deviceId = findChosen(await this.listCameras())?.deviceId ?? storedId;
+      return await requestStream({ deviceId: { exact: deviceId } });
     } catch (error) {
-      // If the selected camera was unplugged, fall back to any other.
-      if (!(error instanceof Error) || !['OverconstrainedError', 'NotFoundError'].includes(error.name))
-        throw error;
-      this.deviceId = null;
+      if (getErrorKind(error) === 'denied') throw error;
+      // The chosen camera is unplugged or busy. It stays the choice, because it may return.
       return requestStream(rearCamera);
     }
   }
@@ -120,4 +132,16 @@ export class Camera {
   private async listCameras(): Promise<MediaDeviceInfo[]> {
     return (await navigator.mediaDevices.enumerateDevices()).filter(({ kind }) => kind === 'videoinput');
   }
+}
+
+/** Finds the chosen camera by its ID, or else by its label, because a browser can give it a new ID. */
+function findChosen(cameras: readonly MediaDeviceInfo[]): MediaDeviceInfo | undefined {
+  return (
+    cameras.find(({ deviceId }) => deviceId === localData.getItem(choiceKey)) ??
+    cameras.find(({ label }) => label !== '' && label === localData.getItem(choiceLabelKey))
+  );
+}
+
+function getErrorKind(error: unknown): CameraErrorKind {
+  return errorKinds[error instanceof Error ? error.name : ''] ?? 'failed';
 }

@@ -15,7 +15,7 @@ export async function startCodeScanner(
   onEnded: () => void,
   codeSet: CodeSet = 'qr',
 ): Promise<CodeScanner | CameraErrorKind> {
-  const camera = new Camera(video, onEnded);
+  const camera = new Camera(video, onEnded, false);
   try {
     const [decoder] = await Promise.all([createDecoder(codeSet), camera.start()]);
     const deduplicator = new CodeDeduplicator();

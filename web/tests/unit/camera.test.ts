@@ -4,7 +4,8 @@ import { Camera, CameraError } from '../../src/camera/camera';
 interface FakeDevice {
   readonly deviceId: string;
   readonly torch?: boolean;
-  readonly kind?: string;
+  readonly label?: string;
+  readonly isBusy?: boolean;
 }
 
 class FakeTrack extends EventTarget {
@@ -42,6 +43,7 @@ beforeEach(() => {
     const wanted = (video.deviceId as { exact: string } | undefined)?.exact;
     const device = devices.find(({ deviceId }) => wanted === undefined || deviceId === wanted);
     if (!device) return Promise.reject(failure(wanted ? 'OverconstrainedError' : 'NotFoundError'));
+    if (device.isBusy) return Promise.reject(failure('NotReadableError'));
     const track = new FakeTrack(device);
     tracks.push(track);
     return Promise.resolve({ getTracks: () => [track], getVideoTracks: () => [track] });
@@ -49,12 +51,21 @@ beforeEach(() => {
   const enumerateDevices = () =>
     Promise.resolve([
       { deviceId: 'microphone', kind: 'audioinput' },
-      ...devices.map(({ deviceId }) => ({ deviceId, kind: 'videoinput' })),
+      ...devices.map(({ deviceId, label = '' }) => ({ deviceId, label, kind: 'videoinput' })),
     ]);
   vi.stubGlobal('navigator', { mediaDevices: { getUserMedia, enumerateDevices } });
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+  });
+  loadPage();
+});
+
+function loadPage(): void {
   const video = { srcObject: null, play: () => Promise.resolve() } as unknown as HTMLVideoElement;
   camera = new Camera(video, () => ended++);
-});
+}
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -112,6 +123,52 @@ describe('switching cameras', () => {
     devices.pop();
     await camera.start();
     expect(current().device.deviceId).toBe('back');
+  });
+});
+
+describe('after a reload', () => {
+  const front = { deviceId: 'front', label: 'Front camera' };
+
+  beforeEach(async () => {
+    devices.push(front);
+    await camera.start();
+    await camera.switchToNext();
+    loadPage();
+  });
+
+  it('opens the chosen camera', async () => {
+    await camera.start();
+    expect(current().device.deviceId).toBe('front');
+  });
+
+  it('finds it by its label if the browser has given it a new ID', async () => {
+    devices[1] = { ...front, deviceId: 'renamed' };
+    await camera.start();
+    expect(current().device.deviceId).toBe('renamed');
+  });
+
+  it('uses another camera only for as long as the chosen one is gone', async () => {
+    devices.pop();
+    await camera.start();
+    expect(current().device.deviceId).toBe('back');
+    devices.push(front);
+    await camera.start();
+    expect(current().device.deviceId).toBe('front');
+  });
+
+  it('uses another camera if the chosen one is busy, and can switch past it', async () => {
+    devices.splice(1, 1, { ...front, isBusy: true }, { deviceId: 'wide' });
+    await camera.start();
+    expect(current().device.deviceId).toBe('back');
+    await camera.switchToNext();
+    expect(current().device.deviceId).toBe('wide');
+  });
+
+  it('does not ask again if access is refused', async () => {
+    const request = vi.spyOn(navigator.mediaDevices, 'getUserMedia');
+    trouble = 'NotAllowedError';
+    await expect(camera.start()).rejects.toMatchObject({ kind: 'denied' });
+    expect(request).toHaveBeenCalledOnce();
   });
 });
 
