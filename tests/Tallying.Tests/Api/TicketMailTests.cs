@@ -33,6 +33,32 @@ public sealed class TicketMailTests(MailFixture shared) : IClassFixture<MailFixt
         Assert.Equal(["ann@example.org", "zoe@example.org"], recipients.Order(StringComparer.Ordinal));
     }
 
+    [Theory]
+    [InlineData("one", null, "Here is your ticket")]
+    [InlineData("several", null, "Here is your ticket")]
+    [InlineData("one", "Bring boots", "Bring boots")]
+    public async Task FirstEmail_OfAnEvent_HasTheSavedTextOrElseTheDefault(string route, string? text, string expected)
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        var metadata = new { email = "ada@example.org" };
+        var id = await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, metadata });
+        if (text is not null)
+        {
+            await campaign.PutAsync("/mailing/message", new { subject = "Ticket", text });
+        }
+
+        using var response = await campaign.StaffClient.PostAsJsonAsync(
+            GetCampaignPath(campaign, route == "one" ? $"mails/{id}" : "mailing/resend"),
+            route == "one" ? new JsonObject() : new JsonObject { ["certificateIds"] = new JsonArray(id) },
+            Cancellation
+        );
+
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        var mail = (string)(await shared.ReadMailAsync())["text"]!;
+        Assert.Contains(expected, mail, StringComparison.Ordinal);
+        Assert.Contains("http://localhost/ticket/", mail, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Booking_SavedTwiceWithoutAMessage_SendsItsBuyerOneEmail()
     {

@@ -50,7 +50,6 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /qrcode/{campaign}/save-certificate",
                 "POST /qrcode/{campaign}/save-certificate/{uuid}",
                 "SignUpSettingsService.UnpublishSignUpAsync",
-                "TicketMailService.SendMovedAsync",
             ],
             ["It is another transport for scans. The convergence properties and the gossip tests cover those."] =
             [

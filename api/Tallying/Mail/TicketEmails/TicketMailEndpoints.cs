@@ -72,7 +72,7 @@ internal static class TicketMailEndpoints
             .MapPost("mailing/resend", ResendManyAsync)
             .WithName("resendCodes")
             .WithAuditAction(TallyAudit.SendCodes)
-            .WithSummary("Emails the tickets of some attendees with the saved message, even if they were sent before.")
+            .WithSummary("Emails the tickets of some attendees, even if they were sent before.")
             .WithDescription("Tickets that are unknown, revoked, blocked, still queued or have no address are skipped.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
@@ -113,7 +113,8 @@ internal static class TicketMailEndpoints
             .MapPost("mails/{certificateId}", ResendAsync)
             .WithName("resendCode")
             .WithAuditAction(TallyAudit.ResendCode)
-            .WithSummary("Emails one attendee's ticket again, optionally to a corrected address.")
+            .WithSummary("Emails one attendee's ticket, even if it was sent before, optionally to a corrected address.")
+            .WithDescription("It uses the saved message, or else the default one.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 

@@ -11,7 +11,7 @@ internal sealed class TicketMailService(
     Tickets tickets,
     EventSites sites,
     MailServerProvider mailServer,
-    OrganisationProvider organisations,
+    NewTicketMailer newTickets,
     ActionLimiter actionLimiter,
     CampaignActions actions,
     TimeProvider time
@@ -148,7 +148,7 @@ internal sealed class TicketMailService(
 
             RequireMailServer();
             await access.RequireAsync(Needs.Editable);
-            await EnsureSavedMessageIsValidAsync(context);
+            await EnsureValidMessageAsync(caller, context);
             await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
             return MailCountResponse.From(await mails.RequestOutdatedAsync(slug, outdated, CancellationToken.None));
         });
@@ -183,7 +183,7 @@ internal sealed class TicketMailService(
                 throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
             }
 
-            await EnsureSavedMessageIsValidAsync(context);
+            await EnsureValidMessageAsync(caller, context);
             var saved = await tickets.ChangeAsync(
                 slug,
                 uuid,
@@ -218,7 +218,7 @@ internal sealed class TicketMailService(
                 var context = await GetContextAsync(slug);
                 RequireMailServer();
                 await access.RequireAsync(Needs.Editable);
-                await EnsureSavedMessageIsValidAsync(context);
+                await EnsureValidMessageAsync(caller, context);
                 await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
                 var found = new List<CertificateInfo>();
                 foreach (var uuid in uuids.Distinct())
@@ -245,23 +245,13 @@ internal sealed class TicketMailService(
             }
         );
 
-    /// <summary>Emails tickets that staff have moved to another session, even without a saved message.</summary>
-    public async Task<MailCountResponse> SendMovedAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids)
-    {
-        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable);
-        var site = await sites.ChooseAsync(caller, slug);
-        var template = DefaultTicketMail.Create(slug, site, organisations.Current.DefaultLanguage);
-        await mails.AddTemplateAsync(template, CancellationToken.None);
-        return await ResendCodesAsync(caller, slug, uuids);
-    }
-
-    /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
+    /// <summary>Checks that tickets can be emailed, and counts the mailing.</summary>
     public async Task EnsureCanSendAsync(Caller caller, string slug)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await GetContextAsync(slug);
         RequireMailServer();
-        await EnsureSavedMessageIsValidAsync(context);
+        await EnsureValidMessageAsync(caller, context);
         await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
     }
 
@@ -285,14 +275,12 @@ internal sealed class TicketMailService(
     private async Task<TicketContext> GetContextAsync(string slug) =>
         await lookup.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 
-    /// <summary>Checks the saved message, which a changed event may make invalid.</summary>
-    private async Task EnsureSavedMessageIsValidAsync(TicketContext context)
+    /// <summary>Saves the default message if there is none. A changed event can make a saved one invalid.</summary>
+    private async Task EnsureValidMessageAsync(Caller caller, TicketContext context)
     {
+        await newTickets.EnsureMessageAsync(caller, context.Campaign.Slug);
         var saved = await mails.FindTemplateAsync(context.Campaign.Slug, CancellationToken.None)
-            ?? throw new ProblemException(
-                Problem.Conflict,
-                Translatable("Save the email on the event’s Tickets tab first.")
-            );
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var problem = TicketPlaceholders.FindProblem(saved.Subject, context.Rules.Event)
             ?? TicketPlaceholders.FindProblem(saved.Text, context.Rules.Event);
         if (problem is not null)

@@ -6,7 +6,6 @@ internal sealed class BookingService(
     BookingWriter writer,
     CertificateSecrets secrets,
     TicketMailService ticketMails,
-    NewTicketMailer mailer,
     CampaignActions actions
 )
 {
@@ -67,7 +66,6 @@ internal sealed class BookingService(
                 await access.RequireAsync(Needs.Exists | Needs.Editable);
                 if (command.Send)
                 {
-                    await mailer.EnsureMessageAsync(caller, slug);
                     await ticketMails.EnsureCanSendAsync(caller, slug);
                 }
 
