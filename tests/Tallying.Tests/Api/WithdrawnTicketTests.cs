@@ -29,19 +29,22 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     [InlineData("short code")]
     [InlineData("barcode")]
     [InlineData("UUID")]
+    [InlineData("QR text")]
     public async Task Search_ByACodeOfALostTicket_FindsOnlyTheRevokedTicket(string kind)
     {
         var lost = await ImportAdaAsync(Barcode);
+        var qrText = (string)(await _campaign.GetAsync($"/certificates/{lost.Uuid}"))["qrcodeText"]!;
         await PostAsync($"certificates/{await ReplaceAsync(lost.Uuid)}/replace");
         var search = kind switch
         {
             "short code" => lost.Code,
             "barcode" => Barcode,
+            "QR text" => qrText,
             _ => lost.Uuid,
         };
 
         var atDesk = await PostAsync("desk/search", new { search });
-        var inList = await _campaign.GetAsync($"/certificates?search={search}");
+        var inList = await _campaign.GetAsync($"/certificates?search={Uri.EscapeDataString(search)}");
 
         Assert.Equal([$"{lost.Uuid} revoked"], Describe(atDesk, "id", "status"));
         Assert.Equal([$"{lost.Uuid} revoked"], Describe(inList, "id", "status"));

@@ -55,6 +55,24 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Desk_WithAHandheldScanner_FindsTheTicket_AndIsReadyForTheNext()
+    {
+        const string Field = "Name, email or ticket number";
+        var campaign = await SampleCampaign.CreateAsync(host, "handheld");
+        var ticket = await host.GetAsync($"/api/campaigns/handheld/certificates/{campaign.CertificateId}");
+        var text = (string)ticket["qrcodeText"]!;
+        await using var desk = await host.OpenPageAsync("/console/desk/handheld");
+
+        await desk.FillAsync(Field, text);
+        await desk.SubmitAsync();
+
+        desk.ShouldShow("Lovelace");
+        Assert.Equal("", desk.FindField(Field).GetAttribute("value") ?? "");
+        await desk.FillAsync(Field, text[..^3]);
+        await desk.SubmitExpectingErrorAsync("No ticket has this code.");
+    }
+
+    [Fact]
     public async Task Edit_ToAnotherPerson_IsRefusedUnconfirmed_AndATransferWithdrawsTheOldCode()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "transfer");

@@ -2,6 +2,7 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Finds the certificate that a search names exactly. It checks no scope.</summary>
 internal sealed class AttendeeCodeLookup(
+    IGrainFactory grains,
     TicketStore ticketStore,
     CertificateStore certificates,
     BarcodeStore barcodes,
@@ -9,8 +10,11 @@ internal sealed class AttendeeCodeLookup(
     ShopCatchUp shop
 )
 {
-    /// <summary>Returns the certificate whose UUID, short code or barcode equals the search text, or null.</summary>
-    /// <remarks>Codes are credentials, so a caller who can only read must not be able to test guesses.</remarks>
+    /// <summary>Returns the certificate whose UUID, QR text, short code or barcode is the search, or null.</summary>
+    /// <remarks>
+    /// Codes are credentials, so a caller who can only read must not be able to test guesses. A QR code's text cannot
+    /// be guessed, and contains the UUID.
+    /// </remarks>
     public async Task<Guid?> FindExactMatchAsync(
         string slug,
         string? search,
@@ -21,6 +25,14 @@ internal sealed class AttendeeCodeLookup(
         if (Uuids.TryParse(search?.Trim(), out var id) && (await certificates.FindAsync(id)).Content is not null)
         {
             return id;
+        }
+
+        if (TypedQrText.IsQrText(search) && await grains.GetCampaignGrain(slug).GetAsync() is { } campaign)
+        {
+            return TypedQrText
+                .ListReadings(search)
+                .Select(text => CertificateVerifier.Verify(text, campaign.Keys))
+                .FirstOrDefault(signed => signed is not null);
         }
 
         if (search is null || !includeCodes)

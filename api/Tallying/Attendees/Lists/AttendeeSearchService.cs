@@ -13,8 +13,8 @@ internal sealed class AttendeeSearchService(
 )
 {
     /// <summary>
-    /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
-    /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code or barcode.
+    /// Searches attendees by their certificate's UUID, QR text, data (the fields in the QR code) or metadata (those
+    /// stored only on the server). Callers with the <c>tally.write</c> scope can also search by short code or barcode.
     /// </summary>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
@@ -33,6 +33,11 @@ internal sealed class AttendeeSearchService(
         if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
         {
             return new([replaced], Total: 1);
+        }
+
+        if (exact is null && TypedQrText.IsQrText(query.Search))
+        {
+            return new([], Total: 0);
         }
 
         return await lists.ReadCachedAsync(

@@ -124,7 +124,7 @@ internal sealed class DeskService(
         );
 
     private static bool IsSearchable(string search) =>
-        search.Length <= Barcodes.MaxLength
+        search.Length <= TypedQrText.MaxLength
         && TextRules.IsSingleLine(search)
         && (SearchTerms.IsSpecific(search) || SearchTerms.IsShortName(search));
 }
