@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Net.Mime;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Actors.Api.Problems;
@@ -37,6 +38,27 @@ internal static class BindingErrors
         }
 
         return errors;
+    }
+
+    /// <summary>Returns a message for each member that the endpoint's JSON body must have.</summary>
+    public static Dictionary<string, LocalizableText[]> FindRequiredMembers(
+        Endpoint? endpoint,
+        JsonSerializerOptions options
+    )
+    {
+        if (
+            endpoint?.Metadata.GetMetadata<IAcceptsMetadata>() is not { IsOptional: false, RequestType: { } type } body
+            || !body.ContentTypes.Contains(MediaTypeNames.Application.Json, StringComparer.Ordinal)
+            || !options.TryGetTypeInfo(type, out var contract)
+        )
+        {
+            return [];
+        }
+
+        return contract
+            .Properties.Where(member => member.IsRequired)
+            .Select(member => member.Name)
+            .ToDictionary(name => name, LocalizableText[] (name) => [Translatable("{field} is missing.", name)]);
     }
 
     /// <summary>Returns the name of a path or query parameter, or null for a header, body or service.</summary>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Mime;
 using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
@@ -128,9 +129,20 @@ internal sealed class ProblemWriter(
             return new(Problem.Malformed, JsonErrors.Describe(jsonError) ?? detail);
         }
 
-        return detail is null
-            ? new(Problem.Malformed, Translatable("The body is missing, incomplete or not in the expected format."))
-            : new(Problem.Invalid, detail, (ErrorsMember, errors));
+        return detail is null ? ExplainUnusableBody(http) : new(Problem.Invalid, detail, (ErrorsMember, errors));
+    }
+
+    /// <summary>If there is no body at all, it also names the members that the body needs.</summary>
+    private ProblemException ExplainUnusableBody(HttpContext http)
+    {
+        var text = Translatable("The body is missing, incomplete or not in the expected format.");
+        var hasNoBody = http.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false };
+        var errors = hasNoBody
+            ? BindingErrors.FindRequiredMembers(FindEndpoint(http), json.Value.SerializerOptions)
+            : [];
+        var detail = JoinSentences(errors.Values.Select(texts => texts[0]).Prepend(text));
+        errors[ProblemException.WholeBody] = [text];
+        return new(Problem.Malformed, detail, (ErrorsMember, errors));
     }
 
     /// <summary>A request that could not be read has no wrong field, so its error is about the whole body.</summary>

@@ -102,6 +102,24 @@ public sealed class ProblemTests(SharedApiFactory api)
     }
 
     [Theory]
+    [InlineData("/api/status/confirm-date", null, "date")]
+    [InlineData("/api/status/confirm-date", "", "date")]
+    [InlineData("/api/status/confirm-date", "{}", "date")]
+    [InlineData("/api/tokens", null, "scopes")]
+    [InlineData("/api/settings/tests/mail", null, "to")]
+    public async Task Post_WithoutARequiredMember_NamesIt(string path, string? body, string member)
+    {
+        using var client = api.CreateClientWithToken();
+        using var content = body is null ? null : new StringContent(body, null, "application/json");
+        using var response = await client.PostAsync(path.ToUri(), content, Cancellation);
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var problem = await response.ReadJsonAsync();
+        Assert.Equal($"{member} is missing.", (string?)problem["errors"]![member]?[0]);
+        Assert.Contains($"{member} is missing.", (string?)problem["detail"], StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("POST", "/api/campaigns/fair/import?preveiw=true", "preveiw")]
     [InlineData("POST", "/api/campaigns/fair/import?preview=false&format=xlsx", "format")]
     [InlineData("POST", "/api/campaigns/fair/check-out?zones=vip", "zones")]
