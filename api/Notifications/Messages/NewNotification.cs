@@ -21,7 +21,9 @@ namespace Actors.Api.Notifications;
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> (the default) or <c>high</c>.</param>
 /// <param name="Topic">A newer message with the same topic replaces this one if it is still undelivered.</param>
 /// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
-/// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
+/// <param name="ValidTo">
+/// When the message expires. After that it is neither delivered nor listed. A date includes that whole day.
+/// </param>
 /// <param name="TopicId">The public topic whose subscribers receive the message. Unrelated to <c>topic</c>.</param>
 /// <param name="Everyone">Whether to address all public subscribers and all portal users.</param>
 public sealed record NewNotification(
@@ -85,7 +87,7 @@ public sealed record NewNotification(
     ]
         string? Topic = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null,
+    [property: JsonConverter(typeof(EndTimeConverter))] DateTimeOffset? ValidTo = null,
     [property:
         StringLength(64, MinimumLength = 1),
         RegularExpression(ValidationPatterns.Id, ErrorMessage = ValidationPatterns.IdMessage)

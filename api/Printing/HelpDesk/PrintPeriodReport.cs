@@ -2,7 +2,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>A period's prints by month, terminal and group. A refund counts in the month of its print.</summary>
 /// <param name="From">The first day of the period, in Public:TimeZone.</param>
-/// <param name="To">The day after the last day of the period.</param>
+/// <param name="To">The last day of the period.</param>
 /// <param name="Months">Every month from the period's first print to its last, oldest first.</param>
 public sealed record PrintPeriodReport(
     DateOnly From,

@@ -15,9 +15,7 @@ internal sealed class PrintReportWorkbook(
 {
     private const int ColumnWidth = 24;
 
-    public string FileName => $"prints-{report.From:O}-{LastDay:O}.xlsx";
-
-    private DateOnly LastDay => report.To.AddDays(-1);
+    public string FileName => $"prints-{report.From:O}-{report.To:O}.xlsx";
 
     public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
         Workbook.WriteAsync(
@@ -57,7 +55,7 @@ internal sealed class PrintReportWorkbook(
             cancellationToken
         );
         await AddRowAsync([Title(language.P("period", "From")), new(report.From.ToDateTime(default), date)]);
-        await AddRowAsync([Title(language.P("period", "To")), new(LastDay.ToDateTime(default), date)]);
+        await AddRowAsync([Title(language.P("period", "To")), new(report.To.ToDateTime(default), date)]);
         await AddRowAsync([]);
         await AddRowAsync([.. titles.Select(Title)]);
         foreach (var section in report.Months.Add(report.Total))

@@ -2,7 +2,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>The print totals for a period.</summary>
 /// <param name="From">The first day of the period, as yyyy-MM-dd in Public:TimeZone.</param>
-/// <param name="To">The day after the last day of the period.</param>
+/// <param name="To">The last day of the period.</param>
 /// <param name="Rows">One row per day, member, terminal or group, ordered by key. An empty key is first.</param>
 /// <param name="IsCut">Whether rows may be missing because the limit of 10,000 rows was reached.</param>
 /// <param name="Released">The part of the sheets that staff released beyond a limit, without refunded prints.</param>

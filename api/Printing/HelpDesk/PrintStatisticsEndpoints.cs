@@ -49,8 +49,8 @@ internal static class PrintStatisticsEndpoints
         CancellationToken cancellationToken
     )
     {
-        var (_, first, end) = Parse(new() { From = from, To = to }, time, publicOptions);
-        return service.GetReportAsync(caller, first, end, cancellationToken);
+        var (_, first, last) = Parse(new() { From = from, To = to }, time, publicOptions);
+        return service.GetReportAsync(caller, first, last, cancellationToken);
     }
 
     private static async Task<IResult> ExportPeriodReportAsync(
@@ -141,7 +141,7 @@ internal static class PrintStatisticsEndpoints
         var today = DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
         var errors = new Dictionary<string, LocalizableText[]>(StringComparer.Ordinal);
         var first = ParseDay(query.From, new DateOnly(today.Year, today.Month, 1), "from", errors);
-        var end = ParseDay(query.To, today.AddDays(1), "to", errors);
+        var last = ParseDay(query.To, today, "to", errors);
         PrintSumBy? grouping = query.By switch
         {
             null or "day" => PrintSumBy.Day,
@@ -160,7 +160,7 @@ internal static class PrintStatisticsEndpoints
             throw new ProblemException(errors);
         }
 
-        return (grouping!.Value, first, end);
+        return (grouping!.Value, first, last);
     }
 
     private static DateOnly ParseDay(

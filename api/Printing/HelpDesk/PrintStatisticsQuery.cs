@@ -9,6 +9,6 @@ public sealed class PrintStatisticsQuery
     /// <summary>The first day, as yyyy-MM-dd. The default is the first day of this month.</summary>
     public string? From { get; set; }
 
-    /// <summary>The day after the last day, as yyyy-MM-dd. The default is tomorrow.</summary>
+    /// <summary>The last day, as yyyy-MM-dd. It is included. The default is today.</summary>
     public string? To { get; set; }
 }

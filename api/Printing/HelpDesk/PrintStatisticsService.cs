@@ -16,7 +16,6 @@ internal sealed class PrintStatisticsService(
     private const int MaxYear = 9_998;
 
     /// <summary>Returns print and sheet totals by day, member, terminal or group.</summary>
-    /// <param name="to">The day after the last day of the period.</param>
     public async Task<PrintStatistics> GetStatisticsAsync(
         Caller caller,
         PrintSumBy by,
@@ -58,7 +57,6 @@ internal sealed class PrintStatisticsService(
         };
     }
 
-    /// <param name="to">The day after the last day of the period.</param>
     public async Task<PrintPeriodReport> GetReportAsync(
         Caller caller,
         DateOnly from,
@@ -118,13 +116,13 @@ internal sealed class PrintStatisticsService(
 
     private static ReportPeriod ReadPeriod(DateOnly from, DateOnly to)
     {
-        if (from.Year < 1970 || to.Year > MaxYear || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
+        if (from.Year < 1970 || to.Year > MaxYear || to < from || to.DayNumber - from.DayNumber >= MaxStatisticsDays)
         {
             var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
             throw ProblemException.ForField("to", error);
         }
 
-        return new(from, to.AddDays(-1));
+        return new(from, to);
     }
 
     private async Task<Dictionary<string, RowLabel>> LoadMemberLabelsAsync(

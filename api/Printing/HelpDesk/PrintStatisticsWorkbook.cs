@@ -14,7 +14,7 @@ internal sealed class PrintStatisticsWorkbook(PrintStatistics statistics, Langua
 
     private DateOnly FirstDay => DateOnly.ParseExact(statistics.From, "O");
 
-    private DateOnly LastDay => DateOnly.ParseExact(statistics.To, "O").AddDays(-1);
+    private DateOnly LastDay => DateOnly.ParseExact(statistics.To, "O");
 
     public static string[] GetFigureTitles(Language language) =>
         [language.L("Prints"), language.L("Sheets"), language.L("Of which released"), language.L("Of which refunded")];

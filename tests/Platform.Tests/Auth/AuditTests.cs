@@ -104,6 +104,9 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 
         await AssertPageAsync("refused=true", "403");
         await AssertPageAsync("from=2001-01-01&to=2099-01-01", "200", "403");
+        var zone = api.Services.GetRequiredService<PublicOptions>().Zone;
+        var day = DateOnly.FromDateTime(zone.ToLocalTime(oldest.Items[^1].Time));
+        await AssertPageAsync($"to={day:O}", "200", "403");
         await AssertPageAsync($"from=2099-01-01&cursor={oldest.Cursor}");
         await AssertPageAsync($"to=2001-01-01&descending=true&cursor={newest.Cursor}");
 

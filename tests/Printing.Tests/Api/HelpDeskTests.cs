@@ -117,6 +117,34 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Reports_UpToTheDayOfAPrint_IncludeIt()
+    {
+        var (_, _, pin) = await NewMemberWithFileAsync("Lastday");
+        var (terminal, token) = await api.NewTerminalAsync();
+        using var printed = await api.EnterPinAtTerminalAsync(token, pin);
+        var days = (await SendExpectingStatusAsync(OK, "GET", "statistics?from=2026-01-01"))["rows"]!.AsArray();
+        var day = DateOnly.Parse((string)days[^1]!["key"]!, CultureInfo.InvariantCulture);
+        var period = $"from={day:O}&to={day:O}";
+
+        var statistics = await SendExpectingStatusAsync(OK, "GET", $"statistics?by=terminal&{period}");
+        var report = await SendExpectingStatusAsync(OK, "GET", $"report?{period}");
+        var before = await SendExpectingStatusAsync(OK, "GET", $"report?from=2026-01-01&to={day.AddDays(-1):O}");
+
+        Assert.Equal(($"{day:O}", $"{day:O}"), ((string)statistics["to"]!, (string)report["to"]!));
+        Assert.Contains(terminal, ListKeys(statistics["rows"]));
+        Assert.Contains(terminal, ListKeys(report["total"]!["terminals"]));
+        Assert.DoesNotContain(terminal, ListKeys(before["total"]!["terminals"]));
+        foreach (var file in (string[])["statistics.xlsx", "report.xlsx"])
+        {
+            using var workbook = await api.AdminClient.GetAsync($"/api/print/{file}?{period}".ToUri(), Cancellation);
+            var name = workbook.Content.Headers.ContentDisposition!.FileNameStar;
+            Assert.EndsWith($"{day:O}-{day:O}.xlsx", name, StringComparison.Ordinal);
+        }
+
+        static List<string> ListKeys(JsonNode? rows) => [.. rows!.AsArray().Select(row => (string)row!["key"]!)];
+    }
+
+    [Fact]
     public async Task Upload_OfAKnownNumberWithAnotherSurname_ShowsNoEarlierPrint_AndKeepsTheSheetsLeft()
     {
         var (former, _, pin) = await NewMemberWithFileAsync("Former");

@@ -334,7 +334,7 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("by=moon", "by")]
     [InlineData("from=yesterday", "from")]
     [InlineData("from=2026-02-30", "from")]
-    [InlineData("from=2026-02-03&to=2026-02-03", "to")]
+    [InlineData("from=2026-02-03&to=2026-02-02", "to")]
     [InlineData("from=1970-01-01&to=2026-01-01", "to")]
     public async Task Statistics_WithAnInvalidQuery_NamesTheParameter(string query, string at)
     {

@@ -35,8 +35,8 @@ internal static class AuditExtensions
             query.Limit,
             query.Descending,
             query.Search,
-            ParseTime("from", query.From, http.GetTimeZone()),
-            ParseTime("to", query.To, http.GetTimeZone()),
+            ParseStart(query.From, http.GetTimeZone()),
+            ParseEnd(query.To, http.GetTimeZone()),
             query.Refused
         );
         var events = await log.ReadFeedAsync(caller, feed, http.RequestAborted);
@@ -61,8 +61,13 @@ internal static class AuditExtensions
             );
     }
 
-    private static DateTimeOffset? ParseTime(string parameter, string? text, TimeZoneInfo zone) =>
+    private static DateTimeOffset? ParseStart(string? text, TimeZoneInfo zone) =>
         Times.TryParse(text, zone, out var time)
             ? time
-            : throw ProblemException.ForField(parameter, TimeConverter.FormatHint);
+            : throw ProblemException.ForField("from", TimeConverter.FormatHint);
+
+    private static DateTimeOffset? ParseEnd(string? text, TimeZoneInfo zone) =>
+        Times.TryParseEnd(text, zone, out var time)
+            ? time
+            : throw ProblemException.ForField("to", TimeConverter.FormatHint);
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Auth;
 /// <summary>The query string of a request for the audit log.</summary>
 /// <param name="Search">Words that an entry must all contain, at most 200 characters in total.</param>
 /// <param name="From">The start of the time range (ISO 8601), inclusive.</param>
-/// <param name="To">The end of the time range (ISO 8601), exclusive.</param>
+/// <param name="To">The end of the time range (ISO 8601), exclusive. A date includes that whole day.</param>
 /// <param name="Refused">Whether to return only what was refused or has failed.</param>
 /// <param name="Descending">Whether to read the newest entries first.</param>
 /// <param name="Cursor">The cursor of the previous page. Repeat the other parameters with it.</param>

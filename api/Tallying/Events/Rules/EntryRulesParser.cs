@@ -125,12 +125,12 @@ internal static class EntryRulesParser
             );
 
     /// <summary>Parses an ISO 8601 time. A time without an offset is in the event's time zone.</summary>
-    public static DateTimeOffset ParseTime(string field, string? text, EventDetails details)
+    /// <param name="isEnd">Whether it ends a period, so that a date includes its whole day.</param>
+    public static DateTimeOffset ParseTime(string field, string? text, EventDetails details, bool isEnd = false)
     {
-        if (
-            Times.TryParse(text, TimeZones.Find(details.TimeZone), out var parsed)
-            && parsed is { Year: >= MinYear and <= MaxYear } time
-        )
+        var zone = TimeZones.Find(details.TimeZone);
+        var isRead = isEnd ? Times.TryParseEnd(text, zone, out var parsed) : Times.TryParse(text, zone, out parsed);
+        if (isRead && parsed is { Year: >= MinYear and <= MaxYear } time)
         {
             return time;
         }
@@ -255,7 +255,7 @@ internal static class EntryRulesParser
             throw ProblemException.ForField("windows", Translatable("Give each period exactly one start and one end."));
         }
 
-        var window = new TimeWindow(ParseBound(from), ParseBound(until));
+        var window = new TimeWindow(ParseBound(from, isEnd: false), ParseBound(until, isEnd: true));
         if (window.From >= window.Until)
         {
             throw ProblemException.ForField("windows", Translatable("Each period must end after it starts."));
@@ -264,8 +264,8 @@ internal static class EntryRulesParser
         return window;
 
         // Responses show whole seconds, so store no more than that.
-        DateTimeOffset ParseBound(string text) =>
-            DateTimeOffset.FromUnixTimeSeconds(ParseTime("windows", text, details).ToUnixTimeSeconds());
+        DateTimeOffset ParseBound(string text, bool isEnd) =>
+            DateTimeOffset.FromUnixTimeSeconds(ParseTime("windows", text, details, isEnd).ToUnixTimeSeconds());
     }
 
     private static (TimeOnly? Start, TimeOnly? End) ParseHours(SaveCampaign body, EventDetails current)

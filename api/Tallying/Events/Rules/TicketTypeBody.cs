@@ -4,8 +4,8 @@ namespace Actors.Api.Tallying.Events;
 /// <param name="Name">The name that people see. Default: the ID.</param>
 /// <param name="Colour">The colour that scanners show, as <c>#rrggbb</c>.</param>
 /// <param name="Windows">
-/// When tickets of this type are valid, as pairs of ISO 8601 times. A pair includes its start and excludes its end. A
-/// time without an offset is in the campaign's time zone. Default: always valid.
+/// When tickets of this type are valid, as pairs of ISO 8601 times. A pair includes its start and excludes its end,
+/// unless that is a date. A time without an offset is in the campaign's time zone. Default: always valid.
 /// </param>
 /// <param name="Id">The ticket type's ID. It is ignored in a request.</param>
 /// <param name="Description">When the type is valid, in plain words. It is ignored in a request.</param>

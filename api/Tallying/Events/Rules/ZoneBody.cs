@@ -9,8 +9,9 @@ namespace Actors.Api.Tallying.Events;
 /// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
 /// <param name="Types">The IDs of the ticket types that may enter. Default: every certificate may enter.</param>
 /// <param name="Windows">
-/// The opening times, as pairs of ISO 8601 times. A pair includes its start and excludes its end. A time without an
-/// offset is in the campaign's time zone. An empty list closes the zone. Default: always open.
+/// The opening times, as pairs of ISO 8601 times. A pair includes its start and excludes its end, unless that is a
+/// date. A time without an offset is in the campaign's time zone. An empty list closes the zone.
+/// Default: always open.
 /// </param>
 /// <param name="DayEnds">The local time at which a day ends, as <c>HH:mm</c>. Default: 00:00.</param>
 /// <param name="CheckOut">

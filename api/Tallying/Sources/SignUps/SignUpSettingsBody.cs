@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Limit">The places of an event without sessions, or null for no limit. All tickets count.</param>
 /// <param name="MaxPlaces">The most places in one sign-up, from 1 to 20.</param>
 /// <param name="OpensAt">An ISO 8601 time, by default in the event's time zone. Null opens sign-up at once.</param>
-/// <param name="ClosesAt">A time in the same form. Sign-up closes at the latest when the event ends.</param>
+/// <param name="ClosesAt">Such a time, or the last day. Sign-up closes at the latest when the event ends.</param>
 /// <param name="OfferHours">How long a place is offered to a waiting person, from 1 to 168.</param>
 /// <param name="AllowsCertificates">Whether attendees get a certificate of attendance, also without a page.</param>
 /// <param name="Types">The ticket types that the public can choose. If there are none, tickets get no type.</param>
@@ -83,7 +83,7 @@ public sealed record SignUpSettingsBody(
 
         EnsureRange("offerHours", OfferHours, min: 1, SignUpLimits.MaxOfferHours);
         var opensAt = ParseTime("opensAt", OpensAt, rules);
-        var closesAt = ParseTime("closesAt", ClosesAt, rules);
+        var closesAt = ParseTime("closesAt", ClosesAt, rules, isEnd: true);
         if (closesAt <= opensAt)
         {
             throw ProblemException.ForField("closesAt", Translatable("Sign-up must close after it opens."));
@@ -100,8 +100,8 @@ public sealed record SignUpSettingsBody(
         };
     }
 
-    private static DateTimeOffset? ParseTime(string field, string? text, EntryRules rules) =>
-        string.IsNullOrEmpty(text) ? null : EntryRulesParser.ParseTime(field, text, rules.Event);
+    private static DateTimeOffset? ParseTime(string field, string? text, EntryRules rules, bool isEnd = false) =>
+        string.IsNullOrEmpty(text) ? null : EntryRulesParser.ParseTime(field, text, rules.Event, isEnd);
 
     private static void EnsureRange(string field, int? value, int min, int max)
     {

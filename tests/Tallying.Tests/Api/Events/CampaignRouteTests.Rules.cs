@@ -26,6 +26,20 @@ public sealed partial class CampaignRouteTests
         Assert.Equal("main, vip", JoinIds((await GetRulesAsync(campaign, "zones"))["items"]));
     }
 
+    [Fact]
+    public async Task Periods_EndingOnADate_IncludeThatDay()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await PutRulesAsync(campaign, "", """{"name":"Fair","timeZone":"America/New_York"}""");
+
+        var zone = await PutRulesAsync(campaign, "zones/vip", """{"windows":[["2037-01-05","2037-01-05"]]}""");
+        await campaign.PutAsync("/sign-up", new { opensAt = "2037-01-04", closesAt = "2037-01-04" });
+
+        Assert.Equal("""[["2037-01-05T05:00:00Z","2037-01-06T05:00:00Z"]]""", zone["windows"]!.ToJsonString());
+        var closesAt = (DateTimeOffset)(await campaign.GetAsync("/sign-up"))["settings"]!["closesAt"]!;
+        Assert.Equal(new DateTimeOffset(2037, 1, 5, 5, 0, 0, TimeSpan.Zero), closesAt);
+    }
+
     [Theory]
     [InlineData("""{"checkOut":true,"dayEnds":"04:00","capacity":20}""", false)]
     [InlineData("""{"checkOut":true,"dayEnds":"02:00"}""", true)]
