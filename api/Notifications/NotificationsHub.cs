@@ -4,8 +4,8 @@ namespace Actors.Api.Notifications;
 
 /// <summary>
 /// The SignalR hub that keeps a user's open pages up to date (docs/reference/module-hubs.md). It sends
-/// <c>Notification</c>, <c>Unread</c> and <c>Removed</c> messages. It sends <c>Missed</c> when a page must reload its
-/// list.
+/// <c>Notification</c>, <c>Unread</c>, <c>Removed</c> and <c>Devices</c> messages. It sends <c>Missed</c> when a page
+/// must reload its list.
 /// </summary>
 internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) : Microsoft.AspNetCore.SignalR.Hub
 {

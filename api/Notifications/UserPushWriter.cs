@@ -16,6 +16,7 @@ internal sealed class UserPushWriter : IPushWriter
                     NotificationResponse.Create(notification)
                 ),
                 UnreadCountPush { Count: var count } => HubMessages.CreateInvocation("Unread", count),
+                DevicesChangedPush { Count: var count } => HubMessages.CreateInvocation("Devices", count),
                 NotificationRemovedPush { Notification: var notification } => HubMessages.CreateInvocation(
                     "Removed",
                     notification

@@ -296,8 +296,11 @@ internal sealed class UserGrain(
     private Task StoreDeviceAsync(StoredDevice device) =>
         StoreDevicesAsync(Devices.Select(known => known.Id == device.Id ? device : known));
 
-    private Task StoreDevicesAsync(IEnumerable<StoredDevice> devices) =>
-        this.StoreAsync(state, state.State with { Devices = [.. devices] });
+    private async Task StoreDevicesAsync(IEnumerable<StoredDevice> devices)
+    {
+        await this.StoreAsync(state, state.State with { Devices = [.. devices] });
+        await Inbox.AnnounceDevicesAsync(Devices.Count);
+    }
 
     private async Task CleanUpRemovedDeviceAsync(string device)
     {
@@ -348,6 +351,7 @@ internal sealed class UserGrain(
                 // Reload, so that the activation continues with an empty state and no version.
                 await state.ReadStateAsync();
             });
+            await Inbox.AnnounceDevicesAsync(count: 0);
         }
 
         await users.DeleteAsync(UserId, CancellationToken.None);

@@ -6,6 +6,7 @@ namespace Actors.Api.Notifications;
 internal static class NotificationListEndpoints
 {
     private const int MaxCursorLength = 200;
+    private const int MaxUnreadIds = 100;
 
     public static void MapNotificationList(this IEndpointRouteBuilder app)
     {
@@ -14,6 +15,13 @@ internal static class NotificationListEndpoints
             .MapGet("", ListAsync)
             .WithName("listNotifications")
             .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.");
+        notifications
+            .MapGet("unread", GetUnreadAsync)
+            .AllowDeviceToken()
+            .WithName("getUnreadNotifications")
+            .WithSummary(
+                "Returns the IDs of the newest 100 unread notifications, so that a device can close the others."
+            );
         notifications
             .MapGet("{id}/deliveries", ListDeliveriesAsync)
             .WithName("listDeliveries")
@@ -75,6 +83,14 @@ internal static class NotificationListEndpoints
             page.Unread,
             FormatCursor(page.Next)
         );
+    }
+
+    private static async Task<UnreadNotifications> GetUnreadAsync(HttpContext http, IGrainFactory grains)
+    {
+        var page = await grains
+            .GetCurrentUserGrain(http)
+            .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, MaxUnreadIds));
+        return new UnreadNotifications([.. page.Items.Select(notification => notification.Id)]);
     }
 
     private static async Task<ListPage<PushDeliveryResponse>> ListDeliveriesAsync(
@@ -166,3 +182,7 @@ internal static class NotificationListEndpoints
 /// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
 /// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
 internal sealed record NotificationList(IReadOnlyList<NotificationResponse> Items, int Unread, string? Cursor);
+
+/// <summary>The notifications that the user's devices should still display.</summary>
+/// <param name="Ids">The notification IDs, newest first.</param>
+internal sealed record UnreadNotifications(IReadOnlyList<string> Ids);

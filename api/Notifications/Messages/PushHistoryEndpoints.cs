@@ -16,7 +16,9 @@ internal static class PushHistoryEndpoints
             .RequireScope(PushScopes.Send)
             .WithName("stopPushMessage")
             .WithAuditAction(PushAudit.StopNotification)
-            .WithSummary("Stops a message that is scheduled or being sent, and takes it off the subscription page.")
+            .WithSummary(
+                "Stops a message that is scheduled or being sent. One to a topic or to everyone is also withdrawn."
+            )
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         app.MapPost(
@@ -30,7 +32,9 @@ internal static class PushHistoryEndpoints
             .RequireScope(PushScopes.Send)
             .WithName("withdrawPushMessage")
             .WithAuditAction(PushAudit.WithdrawNotification)
-            .WithSummary("Takes a message to a topic or to everyone off the subscription page, and stops sending it.")
+            .WithSummary(
+                "Stops a message to a topic or to everyone, and removes it from the subscription page and users' lists."
+            )
             .ProducesProblem(StatusCodes.Status404NotFound);
 
         var routes = app.MapGroup("/api/push")

@@ -44,7 +44,7 @@ public interface IUserGrain : IWatchedGrain
 
     /// <summary>
     /// Removes a device because its push service has ended the subscription. The device's ID is added to the user's
-    /// list of expired devices. A browser that finds its ID in that list subscribes again without asking the user.
+    /// list of expired devices.
     /// </summary>
     [Alias("device-expired"), Idempotent]
     Task ExpireDeviceAsync(string device, string endpoint);
@@ -92,7 +92,7 @@ public interface IUserGrain : IWatchedGrain
     [Alias("notify"), Idempotent]
     Task<ImmutableArray<string>> NotifyAsync(NotifyUser command);
 
-    /// <summary>Returns a page of notifications, newest first, excluding dismissed and expired ones.</summary>
+    /// <summary>Returns a page of notifications, newest first, without dismissed, expired and withdrawn ones.</summary>
     [Alias("list"), Idempotent]
     Task<NotificationPage> ListNotificationsAsync(ListNotifications command);
 

@@ -1,5 +1,5 @@
 namespace Actors.Notifications;
 
-/// <summary>A live update for the user's open pages: the notification with this ID was read or dismissed.</summary>
+/// <summary>A live update for open pages: a notification was read, dismissed, replaced or withdrawn.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.removed-push")]
 public sealed record NotificationRemovedPush(string Notification) : Push;

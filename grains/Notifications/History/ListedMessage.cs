@@ -18,7 +18,7 @@ namespace Actors.Notifications;
 /// The URL of a message to a topic or everyone, or of one that staff wrote to a group. Others can be personal.
 /// </param>
 /// <param name="Undelivered">The number of devices that the message will not reach, unless it was read before.</param>
-/// <param name="Withdrawn">Whether staff took it off the subscription page, which stopping also does.</param>
+/// <param name="Withdrawn">Whether staff took it off the subscription page and users' lists, as stopping does.</param>
 /// <param name="ValidTo">When the message expires, or null.</param>
 /// <param name="Expired">Whether it expired before all recipients were processed, as after an outage.</param>
 /// <param name="SeriesId">Shared by the dates of a repeated message. Their creation time is their due time.</param>

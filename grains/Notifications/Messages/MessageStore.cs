@@ -5,6 +5,12 @@ namespace Actors.Notifications;
 /// <summary>Stores messages, their recipients and how many of the recipients have been notified.</summary>
 public sealed class MessageStore(Tables tables, NotificationTotals totals)
 {
+    /// <summary>Published when a message may have been withdrawn.</summary>
+    internal const string WithdrawalSignalName = "push-withdrawals";
+
+    /// <summary>Whether the message <c>m</c> is withdrawn. Stopping a public message also withdraws it.</summary>
+    internal const string IsWithdrawnSql = "(m.audience IS NOT NULL AND (m.withdrawn OR m.stopped))";
+
     /// <summary>The name of a staff account is not copied, because it must disappear with the account.</summary>
     internal const string AuthorNameSql =
         "CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END";
@@ -173,7 +179,8 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
     )
     {
         var isWaiting = $"d.message = push_message.id AND d.{DeliveryStore.IsWaitingSql}";
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WithdrawalSignalName],
             $"""
             UPDATE push_message SET stopped = true, done = (done OR due > @now)
             WHERE reference = @reference AND (NOT done OR EXISTS (SELECT 1 FROM push_delivery d WHERE {isWaiting}))
@@ -191,10 +198,11 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
         );
     }
 
-    /// <summary>Takes a message off the subscription page.</summary>
+    /// <summary>Takes a message off the subscription page and out of users' lists.</summary>
     /// <returns>False if there is no such message to a topic or to everyone.</returns>
     public async Task<bool> TryWithdrawAsync(string reference, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WithdrawalSignalName],
             "UPDATE push_message SET withdrawn = true WHERE reference = @reference AND audience IS NOT NULL",
             new { reference },
             cancellationToken

@@ -81,7 +81,7 @@ CREATE INDEX push_topic_device_device ON push_topic_device (device);
 -- author_id: the staff member who wrote the message in the console.
 -- author_name: their name, only if they have no staff account. An account's name must disappear when it is erased.
 -- topic_name: the name that the message's topic had when the message was written.
--- withdrawn: the subscription page no longer shows the message.
+-- withdrawn: the subscription page and users' lists no longer show the message.
 -- series: shared by the dates of a repeated message, which have a row each. Their "created" equals "due", so that they
 --   enter the history on their date.
 -- time_zone: the zone in which the times of such a date were computed.

@@ -12,7 +12,8 @@ internal sealed class NotificationStore : IDisposable
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
         FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
         """;
-    private const string IsNotExpiredSql = "(n.valid_to IS NULL OR n.valid_to > @now)";
+    private const string IsCurrentSql =
+        $"(n.valid_to IS NULL OR n.valid_to > @now) AND NOT {MessageStore.IsWithdrawnSql}";
 
     /// <summary>Written as in the partial index, which SQLite otherwise does not use.</summary>
     private const string IsListedSql = "n.mark < 2";
@@ -40,6 +41,9 @@ internal sealed class NotificationStore : IDisposable
             beforeBatch: () => Task.Delay(s_bulkBatchDelay, TimeProvider.System)
         );
     }
+
+    /// <summary>Raised when <see cref="ListWithdrawnAsync"/> may have a new answer.</summary>
+    public Signal WithdrawalSignal => _tables.Signals[MessageStore.WithdrawalSignalName];
 
     /// <summary>
     /// Adds a notification to a user's list, queues its deliveries and withdraws the notification that it replaces, in
@@ -69,8 +73,8 @@ internal sealed class NotificationStore : IDisposable
     }
 
     /// <summary>
-    /// Returns a page of a user's notifications in descending order of creation time and id, excluding dismissed and
-    /// expired ones.
+    /// Returns a page of a user's notifications in descending order of creation time and id, excluding dismissed,
+    /// expired and withdrawn ones.
     /// </summary>
     /// <param name="limit">The page size, 1 to 1,000.</param>
     public ValueTask<ImmutableArray<ListedNotification>> ListAsync(
@@ -84,7 +88,7 @@ internal sealed class NotificationStore : IDisposable
         _tables.ListAsync(
             $"""
             {SelectByUserSql} AND {(unreadOnly ? IsUnreadSql : IsListedSql)}
-              AND (n.created, n.id) < (@created, @id) AND {IsNotExpiredSql}
+              AND (n.created, n.id) < (@created, @id) AND {IsCurrentSql}
             ORDER BY n.created DESC, n.id DESC LIMIT @limit
             """,
             new
@@ -120,7 +124,7 @@ internal sealed class NotificationStore : IDisposable
             cancellationToken
         );
 
-    /// <summary>Counts a user's unread, unexpired notifications, up to <paramref name="limit"/>.</summary>
+    /// <summary>Counts a user's unread notifications in the list, up to <paramref name="limit"/>.</summary>
     public ValueTask<int> CountUnreadAsync(
         string user,
         DateTimeOffset now,
@@ -130,8 +134,8 @@ internal sealed class NotificationStore : IDisposable
         _tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
-              SELECT 1 FROM notification n
-              WHERE user_id = @user AND {IsUnreadSql} AND {IsNotExpiredSql} LIMIT @limit) AS new
+              SELECT 1 FROM notification n JOIN push_message m ON m.id = n.message
+              WHERE n.user_id = @user AND {IsUnreadSql} AND {IsCurrentSql} LIMIT @limit) AS new
             """,
             new
             {
@@ -139,6 +143,18 @@ internal sealed class NotificationStore : IDisposable
                 now,
                 limit,
             },
+            cancellationToken
+        );
+
+    /// <summary>Returns the IDs of the newest 100 notifications that were withdrawn from a user's list.</summary>
+    public ValueTask<ImmutableArray<string>> ListWithdrawnAsync(string user, CancellationToken cancellationToken) =>
+        _tables.ListAsync<string>(
+            $"""
+            SELECT n.id FROM notification n JOIN push_message m ON m.id = n.message
+            WHERE n.user_id = @user AND {IsListedSql} AND {MessageStore.IsWithdrawnSql}
+            ORDER BY n.created DESC, n.id DESC LIMIT 100
+            """,
+            new { user },
             cancellationToken
         );
 

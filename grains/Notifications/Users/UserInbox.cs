@@ -15,6 +15,8 @@ internal sealed class UserInbox(
 
     private readonly Watchers _watchers = new(time, logger);
     private readonly List<DateTimeOffset> _recentTestTimes = [];
+    private readonly PollGate _withdrawalGate = new(time, notifications.WithdrawalSignal);
+    private readonly HashSet<string> _announcedWithdrawals = new(StringComparer.Ordinal);
 
     /// <returns>The keys of the queues that must be woken.</returns>
     public async Task<ImmutableArray<string>> AddAsync(UserState user, NotifyUser command, string? replacementKey)
@@ -39,6 +41,11 @@ internal sealed class UserInbox(
                     new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None)
                 )
             );
+            if (command.IsBroadcast && _watchers.HasObservers)
+            {
+                // The message may have been withdrawn while this batch of its recipients was in memory.
+                await AnnounceWithdrawalsAsync();
+            }
         }
 
         // Return the queue keys even if the notification already existed. The first attempt may have failed before its
@@ -147,6 +154,14 @@ internal sealed class UserInbox(
             await subscription.SendAsync(new UnreadCountPush(await CountUnreadAsync()));
         }
 
+        // Open pages renew their subscription every few seconds. Looking here spares a withdrawal the activation of
+        // every recipient, of whom few have a page open.
+        if (_withdrawalGate.ShouldPoll())
+        {
+            await AnnounceWithdrawalsAsync();
+            _withdrawalGate.Sleep();
+        }
+
         return _watchers.ActivationId;
     }
 
@@ -155,6 +170,8 @@ internal sealed class UserInbox(
         _watchers.Remove(subscription);
         return Task.CompletedTask;
     }
+
+    public Task AnnounceDevicesAsync(int count) => _watchers.NotifyAsync(new DevicesChangedPush(count));
 
     private static NotificationInfo ToInfo(ListedNotification listed) =>
         new(
@@ -188,6 +205,17 @@ internal sealed class UserInbox(
 
     private ValueTask<int> CountUnreadAsync() =>
         notifications.CountUnreadAsync(userId, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
+
+    private async Task AnnounceWithdrawalsAsync()
+    {
+        foreach (var id in await notifications.ListWithdrawnAsync(userId, CancellationToken.None))
+        {
+            if (_announcedWithdrawals.Add(id))
+            {
+                await NotifyOpenPagesAsync(new NotificationRemovedPush(id));
+            }
+        }
+    }
 
     /// <summary>Sends an update and the new unread count to the user's open pages, if there are any.</summary>
     private async Task NotifyOpenPagesAsync(Push push)

@@ -65,8 +65,9 @@ public sealed class NotificationPageTests
         await page.AssertAccessibleAndResponsiveAsync("notifications-list");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Marquer comme lue: Votre permis est prêt" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.PushService.WaitForNextMessageAsync(Cancellation), shown =>
-            !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal))
+        await WaitUntilAsync(async () =>
+            await BrowserPush.GetShownNotificationsAsync(phone) is [var only]
+            && !only.EndsWith(id, StringComparison.Ordinal)
         );
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Notification de test"]);
         await page.Locator("#language select").SelectOptionAsync("en");
@@ -98,33 +99,6 @@ public sealed class NotificationPageTests
         await page.Locator("#push-on").ClickAsync();
         await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
 
-        // A subscription that expired in both the browser and the API is renewed without a prompt.
-        await page.EvaluateAsync(
-            "async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()"
-        );
-        await portal.RemoveDevicesAsync("bob");
-        await page.ReloadAsync();
-        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
-
-        // A subscription is also renewed if the push service dropped it without the browser noticing.
-        portal.PushService.Unsubscribe(device);
-        await portal.SendNotificationAsync(
-            new
-            {
-                user = "bob",
-                origin = "permits",
-                summary = "Ready",
-            }
-        );
-        await portal.PollUntilAsync("bob", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
-        await page.ReloadAsync();
-        await ExpectButtonAndDeviceCountsAsync("#push-off", ann: 0, bob: 1);
-
-        // A subscription that the user removed on another device is not renewed.
-        await portal.RemoveDevicesAsync("bob");
-        await page.ReloadAsync();
-        await ExpectButtonAndDeviceCountsAsync("#push-on", ann: 0, bob: 0);
-
         async Task ExpectButtonAndDeviceCountsAsync(string button, int ann, int bob)
         {
             await Expect(page.Locator(button)).ToBeVisibleAsync();
@@ -133,6 +107,63 @@ public sealed class NotificationPageTests
 
         async Task<int> CountAsync(string user) =>
             (await portal.GetAsUserAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
+    }
+
+    [Fact]
+    public async Task Device_RemovedElsewhere_IsOffOnTheOpenPage_AndStaysOff()
+    {
+        await using var portal = await Portal.StartAsync();
+        await using var phone = await Phone.CreateAsync();
+        phone.UsesFullBrowser = true;
+        await phone.OpenAsync("en-GB", cameras: 0);
+        using var device = portal.PushService.Subscribe();
+        await BrowserPush.AttachAsync(phone, portal.Api.BaseAddress, device);
+        var page = phone.Page;
+        await page.GotoAsync(await portal.GetPageUrlAsync("ada"));
+
+        await TurnOnAsync();
+        await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Pause" }).ClickAsync();
+        await Expect(page.Locator("#push-words")).ToHaveTextAsync("Notifications are paused for this device.");
+        await portal.RemoveDevicesAsync("ada");
+        await ExpectOffAsync();
+
+        // The device is removed while no page is open, and the browser has lost its subscription too.
+        await TurnOnAsync();
+        await page.EvaluateAsync(
+            "async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()"
+        );
+        await page.GotoAsync("about:blank");
+        await portal.RemoveDevicesAsync("ada");
+        await page.GotoAsync(await portal.GetPageUrlAsync("ada"));
+        await ExpectOffAsync();
+
+        // The push service ends the subscription without the browser noticing.
+        await TurnOnAsync();
+        portal.PushService.Unsubscribe(device);
+        await portal.SendNotificationAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
+        await ExpectOffAsync();
+        await page.ReloadAsync();
+        await ExpectOffAsync();
+
+        async Task TurnOnAsync()
+        {
+            await page.Locator("#push-on").ClickAsync();
+            await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(this device)"]);
+        }
+
+        async Task ExpectOffAsync()
+        {
+            await Expect(page.Locator("#push-words")).ToContainTextAsync("Notifications are off for this device.");
+            await Expect(page.Locator("#no-devices")).ToBeVisibleAsync();
+            Assert.Empty((await portal.GetAsUserAsync("ada", "/push/subscriptions"))["items"]!.AsArray());
+        }
     }
 
     [Fact]

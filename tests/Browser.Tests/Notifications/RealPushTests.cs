@@ -17,7 +17,7 @@ public sealed class RealPushTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Notification_IsShown_AndUserActionsReachTheApiAndOtherDevices()
+    public async Task Notification_IsShown_AndIsClosedOnceReadOnAnyDevice()
     {
         await using var portal = await Portal.StartAsync();
         await using var service = await BrowserPushService.StartAsync();
@@ -40,10 +40,9 @@ public sealed class RealPushTests
         );
         Assert.Equal(ready, (string?)(await portal.PushService.WaitForNextMessageAsync(Cancellation)).Json["id"]);
 
-        // The action button marks the notification as read, and removes it from the user's other device.
+        // The action button marks the notification as read.
         await firefox.ClickNotificationAsync("Ready", "ack");
-        var removal = (await portal.PushService.WaitForNextMessageAsync(Cancellation)).Json;
-        Assert.Equal((ready, true), ((string?)removal["id"], (bool)removal["remove"]!));
+        await portal.PollUntilAsync("ada", "/push/notifications", body => (int)body["unread"]! == 0);
         await WaitForNotificationsAsync(firefox);
 
         // Clicking the notification opens its URL and marks it as read.
@@ -64,8 +63,7 @@ public sealed class RealPushTests
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
-        // When a notification is read on another device, the open notification page closes it in this browser. The API
-        // sends no push message to Firefox for that.
+        // When a notification is read on another device, the open notification page closes it in this browser.
         var elsewhere = await portal.SendNotificationAsync(
             new
             {
@@ -90,16 +88,18 @@ public sealed class RealPushTests
         await portal.PollUntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.AcceptedCount);
 
-        // Normally, the API sends Firefox no push message to remove a notification, because Firefox must display
-        // something for every message. Subscribe again without a user agent, so that the API does not recognise Firefox
-        // and sends one. The service worker must then display a placeholder.
-        var subscription = await firefox.EvaluateAsync(
-            "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
-        );
+        // While no page is open, the next push closes it.
         await firefox.GoToAsync("about:blank");
-        await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
         await portal.MarkNotificationAsync("ada", last, "ack");
-        await WaitForNotificationsAsync(firefox, "Notification read|");
+        await portal.SendNotificationAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Later",
+            }
+        );
+        await WaitForNotificationsAsync(firefox, "Later|");
         Assert.Empty(service.Errors);
     }
 

@@ -220,7 +220,7 @@ internal sealed record Stop(Which Which) : Step<TownWorld>
             .Pick(Which);
 }
 
-/// <summary>Staff take a message off the subscription page.</summary>
+/// <summary>Staff take a message off the subscription page and out of users' lists.</summary>
 [Step("recall", "POST /api/push/messages/{reference}/withdraw")]
 internal sealed record Withdraw(Which Which) : Step<TownWorld>
 {

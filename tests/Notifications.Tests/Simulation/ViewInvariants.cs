@@ -376,6 +376,7 @@ internal sealed class ViewInvariants(TownWorld world)
             from own in Ledger.Notifications
             let message = Ledger.Messages[own.Key.Reference]
             where own.Key.User == user && message.IsValidAt(world.Now)
+            where message is not ({ IsWithdrawn: true } or { IsPublic: true, IsStopped: true })
             where own.Value is { IsReplaced: false, Mark: not NotificationMark.Forgotten }
             let isRead = own.Value.Mark is NotificationMark.Acknowledged
             select $"{Name(message.Reference)} {message.Title} {message.Link} read {isRead}";
@@ -388,6 +389,7 @@ internal sealed class ViewInvariants(TownWorld world)
             $"{user}",
             ("the list", items.Count(item => !item.Flag("acked"))),
             ("the count", inbox.Number("unread")),
+            ("the devices", (await page.GetJsonAsync("/push/notifications/unread"))["ids"]!.AsArray().Count),
             ("the filter", (await page.ListAsync("/push/notifications?limit=100&new=true")).Count)
         );
 

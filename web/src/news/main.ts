@@ -11,6 +11,7 @@ import { pollWhileVisible } from '../ui/polling';
 import { getAdvice } from './advice';
 import { loadTopicIds, newsChannel } from './storage';
 import {
+  closeUnlistedNotifications,
   fetchSubscribed,
   saveTopicIds,
   unsubscribe,
@@ -25,6 +26,8 @@ interface Topic {
 
 const scope = '/news';
 const retryDelayMs = 5_000;
+/** No push announces a withdrawal or the end of the subscription. */
+const refreshIntervalMs = 30_000;
 
 /** Null while the page is loading. */
 let topics: readonly Topic[] | null = null;
@@ -37,6 +40,8 @@ let isBusy = false;
 let lapsedTopicIds: readonly string[] = [];
 /** The stored topics with which the checkboxes were last filled. */
 let shownTopicIds: readonly string[] = [];
+/** The language and the messages that the articles show. */
+let shownMessages = '';
 
 const notice = new OutageNotice(show);
 
@@ -69,7 +74,14 @@ function show(): void {
   byId<HTMLFieldSetElement>('choice').disabled = isBlocked;
   byId('save').hidden = !topics?.length || isBlocked;
   byId('unsubscribe').hidden = subscribed === null;
-  const messages = subscribed?.messages ?? [];
+  showMessages(subscribed?.messages ?? []);
+}
+
+function showMessages(messages: readonly NewsMessage[]): void {
+  // Rebuilding the articles would take the focus away at every refresh.
+  const description = JSON.stringify([document.documentElement.lang, messages]);
+  if (description === shownMessages) return;
+  shownMessages = description;
   const latest = messages.filter(
     (message) => message === messages.find(({ topicId }) => topicId === message.topicId),
   );
@@ -110,15 +122,17 @@ function createCheckbox({ id, name }: Topic, checked: boolean): HTMLElement {
 }
 
 /** The page has its own worker, and so a push subscription that is separate from any portal user's. */
-async function getPushManager(): Promise<PushManager> {
+async function getWorker(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register('/news-worker.js', { scope });
   // `serviceWorker.ready` could return the worker of the whole site instead.
   const worker = registration.installing ?? registration.waiting;
   while (worker && !registration.active && worker.state !== 'redundant') {
     await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
   }
-  return registration.pushManager;
+  return registration;
 }
+
+const getPushManager = async (): Promise<PushManager> => (await getWorker()).pushManager;
 
 async function runAndShow(action: () => Promise<void>): Promise<void> {
   if (isBusy) return;
@@ -187,7 +201,11 @@ async function refresh(): Promise<void> {
   if (subscribed !== null && !document.hidden) {
     try {
       const current = await fetchSubscribed(await getPushManager());
+      const isAnyUnlisted = subscribed?.messages.some(({ sentAt }) =>
+        current?.messages.every((message) => message.sentAt !== sentAt),
+      );
       if (!isBusy) subscribed = current;
+      if (isAnyUnlisted) await closeUnlistedNotifications(await getWorker());
       await detectLapse();
       describeError = null;
     } catch (error) {
@@ -197,7 +215,7 @@ async function refresh(): Promise<void> {
   show();
 }
 
-/** Pushes announce new messages, so the page polls only to learn that an outage is over. */
+/** Finds out that an outage is over, without waiting for the next refresh. */
 async function retryAfterOutage(): Promise<void> {
   if (notice.outage === null || isBusy) return;
   if (subscribed === null) await request('/push/topics', { isPoll: true });
@@ -214,6 +232,7 @@ async function run(): Promise<void> {
   shownTopicIds = subscribed === null ? [] : listTickedTopics();
   show();
   pollWhileVisible(retryAfterOutage, retryDelayMs);
+  if (subscribed !== null) await closeUnlistedNotifications(await getWorker());
 }
 
 byId('subscription').addEventListener('submit', (event) => {
@@ -221,7 +240,7 @@ byId('subscription').addEventListener('submit', (event) => {
   void runAndShow(save);
 });
 byId('unsubscribe').addEventListener('click', () => void runAndShow(turnOff));
-// The visitor may return from the browser's settings, or from a notification.
-document.addEventListener('visibilitychange', () => void refresh());
+// It also runs when the visitor returns from the browser's settings, or from a notification.
+pollWhileVisible(refresh, refreshIntervalMs);
 if ('BroadcastChannel' in window) new BroadcastChannel(newsChannel).onmessage = () => void refresh();
 void run();

@@ -35,6 +35,22 @@ export async function fetchSubscribed(push: PushManager): Promise<SubscribedTopi
   }
 }
 
+/**
+ * Closes the notifications whose messages the page no longer lists, such as withdrawn ones. They are matched by
+ * their time, so nothing is closed in a browser that does not report it, or while the API does not answer.
+ */
+export async function closeUnlistedNotifications(worker: ServiceWorkerRegistration): Promise<void> {
+  // List them first, because one that arrives after the API's answer is missing from that answer.
+  const displayed: readonly (Notification & { timestamp?: number })[] = await worker.getNotifications();
+  const subscribed =
+    displayed.length > 0 ? await fetchSubscribed(worker.pushManager).catch(() => null) : null;
+  if (!subscribed) return;
+  const times = subscribed.messages.map(({ sentAt }) => Date.parse(sentAt));
+  for (const notification of displayed) {
+    if (notification.timestamp && !times.includes(notification.timestamp)) notification.close();
+  }
+}
+
 /** Applies the boxes that were ticked or unticked in a form to the topics that are stored now. */
 export function mergeTopicIds(
   shown: readonly string[],

@@ -38,7 +38,7 @@ export interface Preferences {
 /** The progress of one notification on its way to one device. */
 export interface Delivery {
   readonly deviceId: string;
-  readonly state: 'pending' | 'retrying' | 'sent' | 'failed' | 'expired' | 'gone';
+  readonly state: 'pending' | 'retrying' | 'sent' | 'failed' | 'expired' | 'gone' | 'read';
   readonly lastStatus: number | null;
   readonly shown: string | null;
 }

@@ -39,6 +39,11 @@ export class DevicesView {
     });
   }
 
+  /** This browser in the list, as it was last loaded. */
+  get ownDevice(): Device | undefined {
+    return this.devices.find(({ id }) => id === this.ownDeviceId);
+  }
+
   /** Reloads the devices. `own` is this browser's device ID, or null if it is not subscribed. */
   refresh(own: string | null): Promise<void> {
     const requestId = ++this.latestRequestId;
@@ -174,7 +179,7 @@ export class DevicesView {
           const outcome = getTestOutcome(delivery);
           const isSilent = outcome === 'pending' && i >= maxPendingPolls;
           this.showStatus(device, isSilent ? 'retrying' : outcome, delivery?.lastStatus ?? null);
-          if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;
+          if (['shown', 'failed', 'expired', 'gone', 'read'].includes(outcome)) break;
           await sleep(testPollIntervalMs);
         }
         await this.reload();

@@ -2,7 +2,7 @@ import languages from 'virtual:catalogs/notifications';
 import { L, N } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { ReconnectingHub } from '../shared/hub';
-import { closeNotifications, loadDeviceRegistration } from '../shared/push';
+import { closeOutdatedNotifications, loadDeviceRegistration } from '../shared/push';
 import { registerServiceWorker } from '../ui/service-worker';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
 import { ApiError, requestOrThrow, watchForSilence } from '../ui/http';
@@ -66,7 +66,8 @@ function show(): void {
   setText(byId('problem'), (describeFatalError ?? describeError)?.() ?? '');
   setText(byId('outage'), describeFatalError ? '' : notice.describe());
   if (describeFatalError) setPageTitle(L('Notifications'));
-  setText(byId('push-words'), describePushState(pushState));
+  const isPaused = pushState === 'on' && devices.ownDevice?.on === false;
+  setText(byId('push-words'), describePushState(isPaused ? 'paused' : pushState));
   byId('push-on').hidden = pushState !== 'off';
   byId('push-off').hidden = pushState !== 'on';
 }
@@ -137,9 +138,21 @@ async function runSubscriptionAction(action: () => Promise<unknown>): Promise<vo
   } catch (error) {
     if ((await state()) !== 'denied') describeError = () => describeSubscriptionError(error);
   }
+  await showSubscription();
+}
+
+async function showSubscription(): Promise<void> {
   pushState = await state();
   show();
   await devices.refresh((await loadDeviceRegistration())?.id ?? null);
+  show();
+}
+
+/** Reloads the devices, and turns notifications off if this one was removed elsewhere. */
+async function refreshDevices(): Promise<void> {
+  if (describeFatalError) return;
+  await showSubscription();
+  if (pushState === 'on' && !devices.ownDevice) await runSubscriptionAction(renewSubscription);
 }
 
 async function onDeviceRemoved(device: string | null): Promise<void> {
@@ -168,7 +181,7 @@ async function poll(): Promise<void> {
   if (describeFatalError) return;
   const loads = [list.refresh(), preferences.refresh()];
   if (byId('devices').hidden || !isSubscriptionRenewed) loads.push(runSubscriptionAction(renewSubscription));
-  else loads.push(devices.reload());
+  else loads.push(refreshDevices());
   await Promise.all(loads);
 }
 
@@ -177,13 +190,10 @@ async function onNotificationAdded(): Promise<void> {
   await refreshList();
 }
 
-/**
- * Called when a notification was read or deleted elsewhere. Reloads the list and closes the notification's
- * pop-up. Chromium also gets a push message that closes the pop-up, but Firefox and Safari do not.
- */
-async function onNotificationRemoved(id: string): Promise<void> {
+/** Reloads the list, and closes the pop-ups of notifications that have left it. */
+async function onNotificationRemoved(): Promise<void> {
   await refreshList();
-  if (pushState === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
+  if (pushState === 'on') await closeOutdatedNotifications(await navigator.serviceWorker.ready);
 }
 
 async function run(): Promise<void> {
@@ -199,12 +209,12 @@ async function run(): Promise<void> {
   await watchForSilence(registration).catch(() => undefined);
   show();
   await poll();
-  // Every hub event reloads the list.
   const methods = {
     Notification: onNotificationAdded,
     Unread: refreshList,
     Removed: onNotificationRemoved,
-    Missed: refreshList,
+    Devices: refreshDevices,
+    Missed: onNotificationRemoved,
   };
   const onConnection = (connected: boolean) => {
     if (connected) void refreshList();

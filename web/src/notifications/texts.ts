@@ -7,14 +7,19 @@ import type { Delivery } from './api';
 /** The result of a test notification so far. `shown` means that the device confirmed displaying it. */
 export type TestOutcome = Delivery['state'] | 'shown' | 'rate-limited';
 
-export function describePushState(state: PushState | 'loading'): string {
+export function describePushState(state: PushState | 'loading' | 'paused'): string {
   switch (state) {
     case 'loading':
       return L('Loading…');
     case 'off':
-      return L(
-        'Get notifications even when this page is closed. Your browser will ask for permission, and you can turn them off here at any time.',
-      );
+      return [
+        L('Notifications are off for this device.'),
+        L(
+          'Get notifications even when this page is closed. Your browser will ask for permission, and you can turn them off here at any time.',
+        ),
+      ].join(' ');
+    case 'paused':
+      return L('Notifications are paused for this device.');
     case 'on':
       return L('Notifications are on for this device.');
     case 'denied':
@@ -83,6 +88,8 @@ export function describeTestOutcome(outcome: TestOutcome, status: number): strin
       return L('This device is no longer subscribed and has been removed.');
     case 'expired':
       return L('The test could not be delivered.');
+    case 'read':
+      return L('The test was read before it was sent.');
     case 'rate-limited':
       return L('Too many tests. Try again in a minute.');
   }

@@ -1,6 +1,7 @@
 import {
   decodeBase64Url,
   closeNotifications,
+  closeOutdatedNotifications,
   flushOutbox,
   deleteDeviceRegistration,
   isStorageAvailable,
@@ -55,51 +56,62 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   }
   await throwIfStorageIsFull();
   if (!(await isStorageAvailable())) throw new ApiError('unsupported', 'The browser blocks site data.');
-  const own = await loadDeviceRegistration();
-  if (own && (await fetchDeviceStatus(own.id, options)) !== 'listed') {
-    // This browser has an old subscription, perhaps another user's. End it first, so that their messages stop
-    // arriving here.
-    await endSubscription(options);
-  }
-  return registerSubscription(options);
+  return withSubscriptionLock(async () => {
+    const own = await loadDeviceRegistration();
+    if (own && !(await isDeviceListed(own.id, options))) {
+      // This browser has an old subscription, perhaps another user's. End it first, so that their messages stop
+      // arriving here.
+      await endSubscription(options);
+    }
+    return registerSubscription(options);
+  });
 }
 
 /**
- * Renews this user's subscription. Call it on every page load. Returns undefined if the user is not
- * subscribed in this browser.
+ * Renews this user's subscription, and closes the notifications that are no longer unread. Call it on every
+ * page load. Returns undefined if the user is not subscribed in this browser.
+ *
+ * A device that was removed, for whatever reason, is off until the user calls `subscribe` again.
  */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
   otherUsersDeviceId = null;
-  const own = await loadDeviceRegistration();
-  if (!own || (await state()) !== 'on') return undefined;
-  if (parseUserId(own.token) !== parseUserId(options.token)) {
-    otherUsersDeviceId = own.id;
-    return undefined;
-  }
-  await flushOutbox();
-  const status = await fetchDeviceStatus(own.id, options);
-  if (status === 'listed') return registerSubscription(options);
-  // The API no longer lists this device. There are two cases:
-  // - The subscription has expired or is gone. Subscribe again.
-  // - The subscription is still active, so the user removed this device on purpose. Unsubscribe.
-  const subscription = await (await getWorkerRegistration(options)).pushManager.getSubscription();
-  if (!subscription || status === 'expired') {
-    await subscription?.unsubscribe();
-    return registerSubscription(options);
-  }
-  await endSubscription(options);
-  return undefined;
+  if ((await state()) !== 'on') return undefined;
+  return withSubscriptionLock(() => renewSubscription(options));
 }
 
 /** Unsubscribes this browser. Does nothing if the subscription belongs to a different user. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
   if (!(await isStorageAvailable())) return;
+  await withSubscriptionLock(async () => {
+    const own = await loadDeviceRegistration();
+    const belongsToOtherUser =
+      own && options.token
+        ? parseUserId(own.token) !== parseUserId(options.token)
+        : own?.id === otherUsersDeviceId;
+    if (!belongsToOtherUser) await endSubscription(options);
+  });
+}
+
+/** Otherwise a page that learns of the old device's removal could end the subscription that replaces it. */
+const withSubscriptionLock = <T>(action: () => Promise<T>): Promise<T> =>
+  navigator.locks.request('actors-push-subscription', action);
+
+async function renewSubscription(options: PushOptions): Promise<Subscribed | undefined> {
   const own = await loadDeviceRegistration();
-  const belongsToOtherUser =
-    own && options.token
-      ? parseUserId(own.token) !== parseUserId(options.token)
-      : own?.id === otherUsersDeviceId;
-  if (!belongsToOtherUser) await endSubscription(options);
+  if (!own) return undefined;
+  if (parseUserId(own.token) !== parseUserId(options.token)) {
+    otherUsersDeviceId = own.id;
+    return undefined;
+  }
+  await flushOutbox();
+  const device = (await isDeviceListed(own.id, options)) ? await registerSubscription(options) : undefined;
+  // Another ID means that the device was removed between the two requests.
+  if (device?.id !== own.id) {
+    await endSubscription(options);
+    return undefined;
+  }
+  await closeOutdatedNotifications(await getWorkerRegistration(options));
+  return device;
 }
 
 const getBaseUrl = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
@@ -167,24 +179,15 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
   return device;
 }
 
-/**
- * Asks the API about a device.
- * - `listed`: it is registered for this user.
- * - `expired`: the push service has ended its subscription.
- * - `unknown`: neither of these.
- */
-async function fetchDeviceStatus(
-  id: string,
-  options: PushOptions,
-): Promise<'listed' | 'expired' | 'unknown'> {
+/** Asks the API whether a device is still registered for this user. */
+async function isDeviceListed(id: string, options: PushOptions): Promise<boolean> {
   const url = `${getBaseUrl(options)}/push/subscriptions/${encodeURIComponent(id)}`;
   try {
     await requestOrThrow(url, { token: options.token });
-    return 'listed';
+    return true;
   } catch (error) {
     // Check the code, not the status: a 404 from a proxy or a disabled module must not end the subscription.
-    if (error instanceof ApiError && error.code === 'device_expired') return 'expired';
-    if (error instanceof ApiError && error.code === 'device_unknown') return 'unknown';
+    if (error instanceof ApiError && ['device_expired', 'device_unknown'].includes(error.code)) return false;
     throw error;
   }
 }

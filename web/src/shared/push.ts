@@ -139,11 +139,47 @@ async function postOutboxRequest(
   }
 }
 
-/** Closes the Actors notification with this ID. If `id` is omitted, closes all of them. */
-export async function closeNotifications(worker: ServiceWorkerRegistration, id?: string): Promise<void> {
-  for (const notification of await worker.getNotifications()) {
+/** Closes all notifications that Actors has displayed. */
+export async function closeNotifications(worker: ServiceWorkerRegistration): Promise<void> {
+  for (const { notification } of await listNotifications(worker)) notification.close();
+}
+
+/**
+ * Closes the notifications that were read, dismissed, replaced or withdrawn, or have expired. It closes none
+ * if the API does not answer.
+ * @param keptId A notification that stays in any case.
+ */
+export async function closeOutdatedNotifications(
+  worker: ServiceWorkerRegistration,
+  keptId?: string,
+): Promise<void> {
+  // List them first, because one that arrives after the API's answer is missing from that answer.
+  const displayed = (await listNotifications(worker)).filter(({ id }) => id !== keptId);
+  const unreadIds = displayed.length > 0 ? await fetchUnreadIds() : null;
+  if (!unreadIds) return;
+  for (const { id, notification } of displayed) if (!unreadIds.includes(id)) notification.close();
+}
+
+/** Leaves out the notifications that a portal displays itself through the same worker. */
+async function listNotifications(worker: ServiceWorkerRegistration) {
+  return (await worker.getNotifications()).flatMap((notification) => {
     const data: unknown = notification.data;
-    if (isObject(data) && data.id && (id === undefined || data.id === id)) notification.close();
+    const isFromActors = isObject(data) && 'url' in data && Array.isArray(data.actions);
+    return isFromActors && typeof data.id === 'string' ? [{ id: data.id, notification }] : [];
+  });
+}
+
+async function fetchUnreadIds(): Promise<readonly string[] | null> {
+  const device = await loadDeviceRegistration();
+  if (!device) return null;
+  try {
+    const response = await fetch(`${device.base}/push/notifications/unread`, {
+      headers: { Authorization: `Bearer ${device.token}` },
+      signal: AbortSignal.timeout(requestTimeoutMs),
+    });
+    return response.ok ? ((await response.json()) as { ids: string[] }).ids : null;
+  } catch {
+    return null;
   }
 }
 
@@ -156,10 +192,7 @@ export function usesVapidKey(subscription: PushSubscription, key: string): boole
   return subscriptionKey !== null && new Uint8Array(subscriptionKey).join() === decodeBase64Url(key).join();
 }
 
-/**
- * The payload of a push message. If `remove` is true, the message closes a notification instead of showing
- * one.
- */
+/** The payload of a push message. */
 export type PushPayload = NonNullable<ReturnType<typeof parsePushPayload>>;
 
 /** Parses a push payload. Returns null if it is not an Actors notification. */
@@ -177,7 +210,6 @@ export function parsePushPayload(text: string) {
   return {
     id,
     tag: asString(json.tag) || id,
-    remove: json.remove === true,
     /** When the message was sent. Pushes can arrive late and out of order. */
     timestamp: typeof json.timestamp === 'number' ? json.timestamp : undefined,
     /** When the message stops being relevant, as an ISO time. */

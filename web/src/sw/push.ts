@@ -1,8 +1,7 @@
 import languages from 'virtual:catalogs/notifications';
-import { L } from '../i18n/translate';
 import {
   decodeBase64Url,
-  closeNotifications,
+  closeOutdatedNotifications,
   flushOutbox,
   getReplacementOptions,
   toHttpUrl,
@@ -37,6 +36,7 @@ type NotificationData = Pick<PushPayload, 'id' | 'url' | 'actions'>;
 
 const loadLanguage = () => activateBrowserLanguage(languages);
 const showInOrder = createOrderedDisplay({ isPublic: false, loadLanguage, show: showNotification });
+let pushesInProgress = 0;
 
 /** Displays push notifications and reports their status to the API. */
 export function listenToPushMessages(): void {
@@ -51,25 +51,17 @@ export function listenToPushMessages(): void {
   }) as EventListener);
 }
 
+/** Every push must leave a notification visible, so only the last of a burst closes others, and never its own. */
 async function onPush(text: string): Promise<void> {
   const payload = parsePushPayload(text);
-  if (payload?.remove) return handleRemovePush(payload.id);
-  await showInOrder(payload);
-  if (payload) await retryIfUnsent(reportNotificationStatus(payload.id, 'shown'));
-}
-
-/**
- * Closes a notification when a `remove` push message arrives.
- *
- * Only Chromium allows a push message that displays nothing, so the API sends `remove` only to Chromium. If
- * another browser gets one by mistake, this function displays "Notification read".
- */
-async function handleRemovePush(id: string): Promise<void> {
-  await closeNotifications(self.registration, id);
-  if (navigator.userAgent.includes('Chrome/')) return;
-  await loadLanguage();
-  const title = L('Notification read');
-  await self.registration.showNotification(title, { tag: 'actors', silent: true });
+  pushesInProgress++;
+  try {
+    await showInOrder(payload);
+    if (payload) await retryIfUnsent(reportNotificationStatus(payload.id, 'shown'));
+  } finally {
+    pushesInProgress--;
+  }
+  if (pushesInProgress === 0) await closeOutdatedNotifications(self.registration, payload?.id);
 }
 
 /**

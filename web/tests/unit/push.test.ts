@@ -20,7 +20,6 @@ describe('a push payload', () => {
     expect(parsePushPayload('{"id":"n1","summary":"Ready"}')).toEqual({
       id: 'n1',
       tag: 'n1',
-      remove: false,
       topicId: null,
       isRepeated: false,
       summary: 'Ready',
@@ -32,9 +31,8 @@ describe('a push payload', () => {
       actions: [],
     });
     const whole = parsePushPayload(
-      '{"id":"n1","tag":"topic:t","remove":true,"url":"/x","actions":[{"action":"ack","title":"OK"},{"action":"go"},7]}',
+      '{"id":"n1","tag":"topic:t","url":"/x","actions":[{"action":"ack","title":"OK"},{"action":"go"},7]}',
     );
-    expect(whole?.remove).toBe(true);
     expect(whole?.tag).toBe('topic:t');
     expect(whole?.actions).toEqual([{ action: 'ack', title: 'OK', url: null }]);
   });

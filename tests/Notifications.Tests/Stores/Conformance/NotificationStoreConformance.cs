@@ -198,6 +198,37 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
+    public async Task List_LeavesOutWithdrawnMessages_EvenIfReadOrAddedLater_ButNotAStoppedPersonalOne()
+    {
+        var messages = Storage.GetService<MessageStore>();
+        await AddMessagesAsync("personal");
+        foreach (var id in (string[])["late", "read"])
+        {
+            await messages.AddAsync(
+                Sample.CreateMessage(id) with
+                {
+                    Audience = SendMessage.Everyone,
+                },
+                [],
+                Cancellation
+            );
+        }
+
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "personal"), [], Cancellation);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "read"), [], Cancellation);
+        await MarkAsync("read", NotificationMark.Acknowledged, 1);
+
+        await messages.StopAsync(PushHistory.GetMessageReference("personal"), Sample.Noon, Cancellation);
+        await messages.TryWithdrawAsync(PushHistory.GetMessageReference("read"), Cancellation);
+        await messages.TryWithdrawAsync(PushHistory.GetMessageReference("late"), Cancellation);
+        await Notifications.AddAsync(Sample.CreateNotification("ada", "late"), [], Cancellation);
+
+        Assert.Equal(["personal"], await ListIdsAsync(isNew: false, 2));
+        Assert.Equal(1, await Notifications.CountUnreadAsync("ada", Sample.Noon, 10, Cancellation));
+        Assert.Equal("read late", string.Join(' ', await Notifications.ListWithdrawnAsync("ada", Cancellation)));
+    }
+
+    [Fact]
     public async Task Delete_RemovesOldRowsInBatches()
     {
         string[] ids = ["a", "b", "c", "d"];

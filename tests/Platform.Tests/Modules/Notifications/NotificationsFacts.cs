@@ -49,6 +49,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             anyone                    POST   /sample/device/{key}/{id}/{verb}
             anyone                    GET    /notifications
             user                      GET    /push/notifications/
+            user                      GET    /push/notifications/unread
             user                      POST   /push/notifications/{id}/ack
             user                      GET    /push/notifications/{id}/deliveries
             user                      POST   /push/notifications/{id}/forget
