@@ -66,7 +66,12 @@ internal sealed partial class DeliveryAttempts(
         {
             // A portal that falls back to SMS must not spread a message that was stopped or replaced.
             var wanted = results.Where(result => result.Due is { IsStopped: false, IsReplaced: false });
-            var events = DeliveryWebhookEvents.FromDeliveries(wanted.Select(result => result.Result));
+            var failures = wanted.Select(result => result.Result).Where(DeliveryWebhookEvents.IsReported).ToList();
+
+            // Nor has a delivery failed if its notification was read while the queue had it in memory.
+            var events = DeliveryWebhookEvents.FromDeliveries(
+                await deliveries.FilterWaitingAsync(failures, CancellationToken.None)
+            );
             await deliveries.StoreResultsAsync(
                 [.. results.Select(result => result.Result)],
                 CancellationToken.None,

@@ -187,6 +187,43 @@ public sealed class DeliveryStore(Tables tables, NotificationTotals totals, Time
         );
     }
 
+    /// <summary>Returns the results whose deliveries have not been ended outside their queue.</summary>
+    internal async Task<IReadOnlyList<DeliveryResult>> FilterWaitingAsync(
+        IReadOnlyList<DeliveryResult> results,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Columns = "number integer, id text, of_message text, to_user text, to_device text";
+        var waiting = new List<DeliveryResult>();
+        foreach (var chunk in results.Chunk(1_000))
+        {
+            var keys = chunk.Select(
+                (result, number) =>
+                    new
+                    {
+                        number,
+                        id = result.Notification,
+                        of_message = NotificationIds.GetMessageId(result.Notification),
+                        to_user = result.User,
+                        to_device = result.Device,
+                    }
+            );
+            var numbers = await tables.ListAsync<int>(
+                $"""
+                SELECT item.number FROM {tables.JsonRowsSql("@keys", Columns)} CROSS JOIN push_delivery
+                WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device
+                  AND notification = item.id AND {IsWaitingSql}
+                ORDER BY item.number
+                """,
+                new { keys = JsonSerializer.Serialize(keys) },
+                cancellationToken
+            );
+            waiting.AddRange(numbers.Select(number => chunk[number]));
+        }
+
+        return waiting;
+    }
+
     /// <summary>Returns a notification's deliveries, ordered by device ID.</summary>
     /// <param name="user">Its recipient, if known. Otherwise the query reads the index of the whole message.</param>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(

@@ -15,17 +15,17 @@ internal static class DeliveryWebhookEvents
     public static WebhookEventType<UnreachedUsers> Unreached { get; } =
         new("message.unreached", Translatable("Message reached no device"));
 
-    /// <summary>
-    /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries to
-    /// public devices.
-    /// </summary>
-    public static WebhookEvent[] FromDeliveries(IEnumerable<DeliveryResult> results) =>
+    /// <summary>Returns whether a delivery to a user's device failed, expired or lost its subscription.</summary>
+    public static bool IsReported(DeliveryResult result) =>
+        result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
+        && result.User is not PublicDeviceStore.NoUser
+        && !SampleIds.IsSample(result.User);
+
+    public static WebhookEvent[] FromDeliveries(IEnumerable<DeliveryResult> failures) =>
         [
-            .. from result in results
-            where !SampleIds.IsSample(result.User)
-            where result.User is not PublicDeviceStore.NoUser
-            where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
-            select FromDelivery(result.Notification, result.User, result.Device, result.State, result.At),
+            .. failures.Select(result =>
+                FromDelivery(result.Notification, result.User, result.Device, result.State, result.At)
+            ),
         ];
 
     public static WebhookEvent FromDelivery(

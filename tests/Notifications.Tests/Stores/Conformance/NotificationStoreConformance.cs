@@ -198,6 +198,22 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
+    public async Task FilterWaiting_NotificationWasReadDuringTheAttempt_LeavesNoFailureToReport()
+    {
+        var failures = new List<DeliveryResult>();
+        foreach (var id in (string[])["read", "unread"])
+        {
+            var push = Sample.CreateDelivery(id, "laptop");
+            await Notifications.AddAsync(Sample.CreateNotification("ada", id), [push], Cancellation);
+            failures.Add(Sample.CreateResult(push, DeliveryState.Failed, 400, 1));
+        }
+
+        await MarkAsync("read", NotificationMark.Acknowledged, 1);
+
+        Assert.Equal("unread", Assert.Single(await Deliveries.FilterWaitingAsync(failures, Cancellation)).Notification);
+    }
+
+    [Fact]
     public async Task List_LeavesOutWithdrawnMessages_EvenIfReadOrAddedLater_ButNotAStoppedPersonalOne()
     {
         var messages = Storage.GetService<MessageStore>();
