@@ -9,6 +9,9 @@ internal sealed record MeetingFilter(bool Running = false, bool Upcoming = false
     /// <summary>Whether to list only meetings that are over, and so have an outcome.</summary>
     public bool IsOver { get; init; }
 
+    /// <summary>The ID or the name of a host, or null for all meetings.</summary>
+    public string? Host { get; init; }
+
     public MeetingOutcome? Outcome { get; init; }
 
     /// <summary>The first day on which a listed meeting starts, in the organisation's time zone.</summary>

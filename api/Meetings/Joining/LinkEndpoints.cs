@@ -39,7 +39,7 @@ internal static class LinkEndpoints
             .RequireScope(MeetingScopes.Write)
             .WithName("revokeMeetingLink")
             .WithAuditAction(MeetingAudit.RevokeLink)
-            .WithSummary("Revokes a personal link. An invited holder gets a cancellation, unless `notify` is false.");
+            .WithSummary("Revokes a personal link. Its holder gets a cancellation, unless `notify` is false.");
         meeting
             .MapPost("links/{linkId}/invitation", InviteAsync)
             .RequireScope(MeetingScopes.Write)
@@ -77,14 +77,21 @@ internal static class LinkEndpoints
     private static async Task<Created<MeetingLinkResponse>> AddAsync(
         Caller caller,
         MeetingLinkService service,
+        MeetingStaffService staff,
         Guid id,
-        CreateLinkRequest body
+        CreateLinkRequest body,
+        CancellationToken cancellationToken
     )
     {
         var (meeting, link) = await service.AddLinkAsync(caller, new(id), body);
+        var hosts =
+            link.Content.Role is MeetingRole.Agent ? await staff.DescribeHostsAsync(meeting, cancellationToken) : null;
         return TypedResults.Created(
             $"/api/meetings/{id}/links/{Uri.EscapeDataString(link.Content.Id)}",
-            MeetingLinkResponse.From(meeting, link, caller.BaseUrl)
+            MeetingLinkResponse.From(meeting, link, caller.BaseUrl) with
+            {
+                Clashes = hosts?.Clashes,
+            }
         );
     }
 

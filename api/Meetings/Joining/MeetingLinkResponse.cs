@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>A personal link to a meeting.</summary>
@@ -28,6 +30,12 @@ internal sealed record MeetingLinkResponse(
     string? Url
 )
 {
+    /// <summary>
+    /// Only in the response to creating a host's link: the other meetings that this meeting's hosts have at its time.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<HostClash>? Clashes { get; init; }
+
     public static MeetingLinkResponse From(MeetingInfo meeting, LinkInfo link, string baseUrl) =>
         new(
             link.Content.Id,

@@ -24,7 +24,10 @@ internal static class MeetingEndpoints
                 "Lists meetings, newest first. The search matches `name` and `idempotentId`. Sort by `name`, "
                     + "`start` or `created`."
             )
-            .WithDescription(OutcomeFilterDescription);
+            .WithDescription(
+                $"{OutcomeFilterDescription} `host` is a host's whole name, or one of `hostIds`. With it, the list has "
+                    + "only each meeting's current date."
+            );
         app.MapGet("/api/meetings.xlsx", ExportAsync)
             .RequireScope(MeetingScopes.Manage)
             .ProducesFile(Workbook.ContentType)
@@ -114,15 +117,25 @@ internal static class MeetingEndpoints
         [AsParameters] ListQuery query,
         bool? running,
         bool? upcoming,
+        string? host,
         string? outcome,
         DateOnly? from,
         DateOnly? to,
         CancellationToken cancellationToken
     )
     {
-        var filter = CreateFilter(outcome, from, to) with { Running = running ?? false, Upcoming = upcoming ?? false };
-        var page = await staff.ListAsync(caller, query, filter, cancellationToken);
-        return new(page.Items, page.Total, await totals.FindListCompleteFromAsync(cancellationToken));
+        var filter = CreateFilter(outcome, from, to) with
+        {
+            Running = running ?? false,
+            Upcoming = upcoming ?? false,
+            Host = MeetingValues.NullIfBlank(host),
+        };
+        var page = await staff.ListAppointmentsAsync(caller, query, filter, cancellationToken);
+        return new(
+            [.. page.Items.Select(MeetingRowResponse.From)],
+            page.Total,
+            await totals.FindListCompleteFromAsync(cancellationToken)
+        );
     }
 
     private static async Task<IResult> ExportAsync(
@@ -183,6 +196,7 @@ internal static class MeetingEndpoints
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         CreateMeetingRequest body
     )
     {
@@ -190,7 +204,7 @@ internal static class MeetingEndpoints
         {
             var content = body.ToDefinition();
             var meeting = await meetings.CreateAsync(caller, content, toleratesOutage: true, http.RequestAborted);
-            var response = MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
+            var response = await DescribeAsync(http, caller, staff, meeting, includeAgentUrl: true);
             return TypedResults.Created($"/api/meetings/{meeting.Id}", response);
         }
         catch (ProblemException exception) when (exception.Problem == MeetingProblems.UnknownServer)
@@ -204,22 +218,24 @@ internal static class MeetingEndpoints
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         Guid id
     )
     {
         var meeting = await meetings.ReadMeetingAsync(caller, new(id));
-        return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
+        return await DescribeAsync(http, caller, staff, meeting, includeAgentUrl: true);
     }
 
     private static async Task<MeetingResponse> GetByPublicIdAsync(
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         Guid publicId
     )
     {
         var meeting = await meetings.ReadByPublicIdAsync(caller, publicId, http.RequestAborted);
-        return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
+        return await DescribeAsync(http, caller, staff, meeting, includeAgentUrl: true);
     }
 
     private static async Task<MeetingAttendanceResponse> GetAttendanceAsync(
@@ -241,12 +257,13 @@ internal static class MeetingEndpoints
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         Guid id,
         RescheduleRequest body
     )
     {
         var meeting = await meetings.RescheduleAsync(caller, new(id), body);
-        return MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), caller.HasScope(MeetingScopes.Read));
+        return await DescribeAsync(http, caller, staff, meeting, caller.HasScope(MeetingScopes.Read));
     }
 
     private static async Task<NoContent> CancelAsync(
@@ -270,5 +287,17 @@ internal static class MeetingEndpoints
     {
         await meetings.EndAsync(caller, new(id), close: true);
         return TypedResults.NoContent();
+    }
+
+    private static async Task<MeetingResponse> DescribeAsync(
+        HttpContext http,
+        Caller caller,
+        MeetingStaffService staff,
+        MeetingInfo meeting,
+        bool includeAgentUrl
+    )
+    {
+        var hosts = await staff.DescribeHostsAsync(meeting, http.RequestAborted);
+        return MeetingResponse.From(meeting, hosts, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl);
     }
 }

@@ -7,4 +7,4 @@ namespace Actors.Api.Meetings;
 /// The first day from which no row or outcome has been deleted, or null if none ever was. The totals of
 /// <c>GET /api/reports</c> keep what was deleted.
 /// </param>
-internal sealed record MeetingListResponse(IReadOnlyList<ListedMeeting> Items, int Total, DateOnly? CompleteFrom);
+internal sealed record MeetingListResponse(IReadOnlyList<MeetingRowResponse> Items, int Total, DateOnly? CompleteFrom);

@@ -66,7 +66,25 @@ internal sealed record MeetingResponse(
     /// <summary>The reason that was given for cancelling the meeting, or null.</summary>
     public string? CancellationReason { get; init; }
 
-    public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
+    /// <summary>The names of its hosts, separated by commas, or null if it has none.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>The IDs of its hosts, by which <c>GET /api/meetings</c> filters.</summary>
+    public IReadOnlyList<string> HostIds { get; init; } = [];
+
+    /// <summary>Whether it is not over, and a host has another meeting at the same time.</summary>
+    public bool DoubleBooked => Clashes.Count > 0;
+
+    /// <summary>Those other meetings. Only hosts with a personal link count.</summary>
+    public IReadOnlyList<HostClash> Clashes { get; init; } = [];
+
+    public static MeetingResponse From(
+        MeetingInfo meeting,
+        HostSummary hosts,
+        string baseUrl,
+        TimeZoneInfo zone,
+        bool includeAgentUrl
+    )
     {
         var content = meeting.Content;
         var plan = MeetingPlan.Parse(content.Metadata, zone);
@@ -76,7 +94,7 @@ internal sealed record MeetingResponse(
             content.IdempotentId,
             content.Name,
             plan.Start,
-            plan.DurationMinutes is { } minutes ? (int)Math.Ceiling(minutes) : null,
+            plan.GetWholeMinutes(),
             plan.Venue,
             plan.ItemsToPrepare,
             content.NotBefore,
@@ -102,6 +120,9 @@ internal sealed record MeetingResponse(
             EmailReminder = content.EmailsReminder,
             AllowDecline = content.AllowsDeclining,
             CancellationReason = meeting.CancellationReason,
+            Host = hosts.Names,
+            HostIds = hosts.Ids,
+            Clashes = hosts.Clashes,
         };
     }
 }

@@ -12,6 +12,7 @@ internal sealed class MeetingStaffService(
     BbbServerProvider servers,
     MeetingList list,
     AppointmentStore appointments,
+    StaffAccountStore accounts,
     MeetingTotals totals,
     InvitationLog invitations,
     SampleSetStore samples,
@@ -51,7 +52,7 @@ internal sealed class MeetingStaffService(
             query,
             filter.Running ? participants.Keys : null,
             filter.Upcoming ? today : null,
-            filter.Mine ? GetHostKeys(caller) : null,
+            await FindHostKeysAsync(caller, filter, cancellationToken),
             filter.ToOutcomeFilter(zone),
             cancellationToken
         );
@@ -75,8 +76,10 @@ internal sealed class MeetingStaffService(
     {
         var page = await ListAsync(caller, query, filter, cancellationToken);
         var described = await appointments.DescribeAsync(page.Items, cancellationToken);
-        var clashing = await FindClashingAsync(described, cancellationToken);
-        return new([.. described.Select(row => row with { HasClash = clashing.Contains(row.Meeting) })], page.Total);
+        var busy = await ListBusyAsync(described, cancellationToken);
+        var now = time.GetUtcNow();
+        var rows = described.Select(row => row with { HasClash = !row.IsOver(now) && busy.Any(row.ClashesWith) });
+        return new([.. rows], page.Total);
     }
 
     /// <summary>Returns the totals of the filter's period, which include the meetings that have been deleted.</summary>
@@ -150,6 +153,13 @@ internal sealed class MeetingStaffService(
             ? appointment
             : throw new ProblemException(MeetingProblems.UnknownMeeting);
     }
+
+    /// <summary>Returns a meeting's hosts and their clashes. The calling code must check access.</summary>
+    /// <remarks>A clash has only times, because the caller may have no right to the other meeting.</remarks>
+    public async Task<HostSummary> DescribeHostsAsync(MeetingInfo meeting, CancellationToken cancellationToken) =>
+        await DescribeAsync([meeting.Id], cancellationToken) is [var appointment]
+            ? HostSummary.From(appointment, await ListBusyAsync([appointment], cancellationToken))
+            : HostSummary.None;
 
     /// <summary>Returns the open meetings in which guests are waiting, longest wait first.</summary>
     public async Task<ListPage<WaitingMeeting>> ListWaitingAsync(
@@ -234,6 +244,24 @@ internal sealed class MeetingStaffService(
     /// <summary>Single sign-on creates no account, and portals name hosts in text, so the name counts too.</summary>
     private static string[] GetHostKeys(Caller caller) => [caller.Id, MeetingHost.GetOutsideKey(caller.Name)];
 
+    /// <summary>Returns the keys of the hosts whose meetings a filter asks for, or null for all meetings.</summary>
+    private async Task<string[]?> FindHostKeysAsync(
+        Caller caller,
+        MeetingFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        if (filter.Host is not { } host)
+        {
+            return filter.Mine ? GetHostKeys(caller) : null;
+        }
+
+        var nameKey = MeetingHost.GetOutsideKey(host);
+        var similar = await accounts.FindByNameAsync(host, AppointmentStore.MaxResults, cancellationToken);
+        var namesakes = similar.Where(account => MeetingHost.GetOutsideKey(account.Name) == nameKey);
+        return [ColumnText.Truncate(host), nameKey, .. namesakes.Select(account => account.Id)];
+    }
+
     private async Task<IReadOnlyList<Appointment>> DescribeAsync(Guid[] ids, CancellationToken cancellationToken)
     {
         if (ids.Length == 0)
@@ -245,7 +273,8 @@ internal sealed class MeetingStaffService(
         return await appointments.DescribeAsync(page.Items, cancellationToken);
     }
 
-    private async Task<HashSet<ListedMeeting>> FindClashingAsync(
+    /// <summary>Returns the open meetings that the hosts have in the period of the rows that are not over.</summary>
+    private async Task<IReadOnlyList<Appointment>> ListBusyAsync(
         IEnumerable<Appointment> rows,
         CancellationToken cancellationToken
     )
@@ -257,7 +286,6 @@ internal sealed class MeetingStaffService(
         }
 
         var keys = ahead.SelectMany(row => row.PersonalHosts).Select(host => host.Key);
-        var others = await appointments.ListOpenAsync(keys, new(start, end), cancellationToken);
-        return [.. ahead.Where(row => others.Any(row.ClashesWith)).Select(row => row.Meeting)];
+        return await appointments.ListOpenAsync(keys, new(start, end), cancellationToken);
     }
 }

@@ -47,12 +47,20 @@ internal static class PasserelleLinkEndpoints
         HttpContext http,
         Caller caller,
         MeetingLinkService links,
+        MeetingStaffService staff,
         string slug,
         string guid
     )
     {
         var body = await TemplateBodies.BindAsync<CreateLinkRequest>(http, CreateLinkRequest.MaxBytes);
-        return ToResult(await links.AddLinkAsync(caller, MeetingReference.Parse(slug, guid), body), caller);
+        var (meeting, link) = await links.AddLinkAsync(caller, MeetingReference.Parse(slug, guid), body);
+        var hosts =
+            link.Content.Role is MeetingRole.Agent
+                ? await staff.DescribeHostsAsync(meeting, http.RequestAborted)
+                : HostSummary.None;
+        var warnings = hosts.ListWarnings().ToList();
+        var response = PasserelleLinkResponse.From(link, meeting, caller.BaseUrl);
+        return BbbEnvelope.Success(response with { Warnings = warnings.Count > 0 ? warnings : null });
     }
 
     private static async Task<IResult> ListAsync(
@@ -63,7 +71,7 @@ internal static class PasserelleLinkEndpoints
     )
     {
         var (meeting, links) = await linkService.ListLinksAsync(caller, MeetingReference.Parse(slug, guid));
-        return BbbEnvelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
+        return BbbEnvelope.Success(links.Select(link => PasserelleLinkResponse.From(link, meeting, caller.BaseUrl)));
     }
 
     private static async Task<IResult> RevokeAsync(
@@ -83,25 +91,5 @@ internal static class PasserelleLinkEndpoints
     ) => ToResult(await links.InviteAsync(caller, MeetingReference.Parse(slug, guid), id), caller);
 
     private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
-        BbbEnvelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
-
-    private static object ToResponseBody(LinkInfo link, MeetingInfo meeting, string address) =>
-        new
-        {
-            link.Content.Id,
-            Role = link.Content.Role is MeetingRole.Agent ? "agent" : "user",
-            link.Content.Name,
-            link.Content.Email,
-            link.Content.User,
-            Use = link.Content.IsSingle ? "single" : "multi",
-            link.Content.Locale,
-            NotBefore = Times.Format(link.Content.NotBefore),
-            NotAfter = Times.Format(link.Content.NotAfter),
-            Created = Times.Format(link.Created),
-            FirstUsed = Times.Format(link.FirstUsed),
-            link.Joined,
-            Revoked = Times.Format(link.Revoked),
-            Invited = Times.Format(link.Invited),
-            Url = link.Revoked is null ? meeting.GetLinkUrl(address, link) : null,
-        };
+        BbbEnvelope.Success(PasserelleLinkResponse.From(result.Link, result.Meeting, caller.BaseUrl));
 }

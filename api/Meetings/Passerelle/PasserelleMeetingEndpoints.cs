@@ -88,6 +88,7 @@ internal static class PasserelleMeetingEndpoints
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         string slug
     )
     {
@@ -115,7 +116,12 @@ internal static class PasserelleMeetingEndpoints
         });
         var meeting = await meetings.CreateAsync(caller, content, toleratesOutage: false, http.RequestAborted);
         var response = PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets: true);
-        var warnings = MeetingPlan.FindWarnings(meeting.Content.Metadata, http.GetTimeZone()).ToList();
+        var hosts = await staff.DescribeHostsAsync(meeting, http.RequestAborted);
+        List<string> warnings =
+        [
+            .. MeetingPlan.FindWarnings(meeting.Content.Metadata, http.GetTimeZone()),
+            .. hosts.ListWarnings(),
+        ];
         return BbbEnvelope.Success(response with { Warnings = warnings.Count > 0 ? warnings : null });
     }
 
@@ -178,6 +184,7 @@ internal static class PasserelleMeetingEndpoints
         HttpContext http,
         Caller caller,
         MeetingService meetings,
+        MeetingStaffService staff,
         string slug,
         string guid
     )
@@ -194,8 +201,9 @@ internal static class PasserelleMeetingEndpoints
             Reason = null,
         };
         var meeting = await meetings.RescheduleAsync(caller, MeetingReference.Parse(slug, guid), move);
-        var includeSecrets = caller.HasScope(MeetingScopes.Read);
-        return BbbEnvelope.Success(PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets));
+        var response = PasserelleMeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read));
+        var warnings = (await staff.DescribeHostsAsync(meeting, http.RequestAborted)).ListWarnings().ToList();
+        return BbbEnvelope.Success(response with { Warnings = warnings.Count > 0 ? warnings : null });
     }
 
     private static async Task<IResult> CancelAsync(Caller caller, MeetingService meetings, string slug, string guid)

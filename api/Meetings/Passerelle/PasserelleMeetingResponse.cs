@@ -34,7 +34,10 @@ internal sealed record PasserelleMeetingResponse(
     private static readonly string[] s_numberFields = ["createTime", "duration"];
     private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
 
-    /// <summary>In the response to a create call: the metadata that cannot be used. Omitted if there is none.</summary>
+    /// <summary>
+    /// After creating or rescheduling: the metadata that cannot be used, and the hosts who are double-booked. Omitted
+    /// if there is none.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Warnings { get; init; }
 

@@ -22,6 +22,9 @@ public sealed record MeetingPlan(
 
     public const int DefaultDurationMinutes = 30;
 
+    /// <summary>Returns the planned duration in minutes, rounded up, or null.</summary>
+    public int? GetWholeMinutes() => DurationMinutes is { } minutes ? (int)Math.Ceiling(minutes) : null;
+
     /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
     public static MeetingPlan Parse(string metadata, TimeZoneInfo zone)
     {

@@ -8,6 +8,7 @@
 -- outcome: a MeetingOutcome, or NULL while the meeting is not over.
 -- waited_from, waited_until: from the first to the last moment at which a guest waited, or NULL.
 -- declined_guests: the number of guests who have said that they cannot come.
+-- duration: the planned minutes, rounded up, or NULL.
 CREATE TABLE meeting (
   number          $id$,
   id              $key$   NOT NULL UNIQUE,
@@ -24,7 +25,9 @@ CREATE TABLE meeting (
   outcome         integer,
   waited_from     bigint,
   waited_until    bigint,
-  declined_guests integer NOT NULL DEFAULT 0
+  declined_guests integer NOT NULL DEFAULT 0,
+  idempotent_id   text    NOT NULL DEFAULT '',
+  duration        integer
 );
 
 CREATE INDEX meeting_created ON meeting (created, number);

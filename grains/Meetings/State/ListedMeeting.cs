@@ -14,6 +14,7 @@ namespace Actors.Meetings;
 /// <param name="Occurrence">
 /// Null for the meeting's current date. A date that was over when the meeting was moved has a number, from 1.
 /// </param>
+/// <param name="Duration">The planned minutes of the current date, rounded up, or null.</param>
 public sealed record ListedMeeting(
     long Number,
     Guid Id,
@@ -25,9 +26,7 @@ public sealed record ListedMeeting(
     bool Cancelled,
     int Participants = 0,
     MeetingOutcome? Outcome = null,
-    int? Occurrence = null
-)
-{
-    /// <summary>The ID by which webhook events name the meeting. Without an API key, it opens nothing.</summary>
-    public Guid PublicId => MeetingPublicId.Of(Id, Created);
-}
+    int? Occurrence = null,
+    string IdempotentId = "",
+    int? Duration = null
+);

@@ -5,14 +5,15 @@ public sealed class MeetingList(Tables tables)
 {
     internal const string Columns = $"{OwnColumns}, 0 AS occurrence";
 
-    private const string OwnColumns = "number, id, slug, name, created, starts, closed, cancelled, outcome";
+    private const string OwnColumns =
+        "number, id, slug, name, created, starts, closed, cancelled, outcome, idempotent_id, duration";
 
     /// <summary>The meetings, and a further row for each date that was over when its meeting was moved.</summary>
     private const string WithEarlierDatesSql = $"""
         (SELECT {Columns}, search_key FROM meeting
         UNION ALL
         SELECT m.number, m.id, m.slug, earlier.name, m.created, earlier.starts, NULL, FALSE, earlier.outcome,
-          earlier.number, earlier.search_key
+          m.idempotent_id, m.duration, earlier.number, earlier.search_key
         FROM meeting_occurrence earlier JOIN meeting m ON m.id = earlier.meeting
         WHERE earlier.outcome IS NOT NULL) AS meeting
         """;
@@ -22,7 +23,7 @@ public sealed class MeetingList(Tables tables)
     internal static string GetSearchKey(string name, string idempotentId) =>
         $"{NameKey.From(name)} {NameKey.From(idempotentId)}";
 
-    /// <summary>Inserts a meeting. In an existing row, only the name, the start and the closing are updated.</summary>
+    /// <summary>Inserts a meeting. In an existing row, only the name, the times and the closing are updated.</summary>
     internal async Task SaveAsync(
         Guid id,
         StoredMeeting meeting,
@@ -31,6 +32,7 @@ public sealed class MeetingList(Tables tables)
     )
     {
         var content = meeting.Content;
+        var plan = MeetingPlan.Parse(content.Metadata, zone);
         var row = new
         {
             id = $"{id:D}",
@@ -38,21 +40,25 @@ public sealed class MeetingList(Tables tables)
             content.Name,
             searchKey = GetSearchKey(content.Name, content.IdempotentId),
             meeting.Created,
-            starts = ColumnTypes.ToTicks(MeetingPlan.Parse(content.Metadata, zone).Start ?? content.NotBefore),
+            starts = ColumnTypes.ToTicks(plan.Start ?? content.NotBefore),
+            duration = plan.GetWholeMinutes(),
+            idempotentId = content.IdempotentId.Replace("\0", "", StringComparison.Ordinal),
             closed = ColumnTypes.ToTicks(meeting.Closed),
             meeting.IsCancelled,
         };
         await tables.WriteAsync(
             """
-            INSERT INTO meeting (id, slug, name, search_key, created, starts, closed, cancelled)
-            VALUES (@id, @Slug, @Name, @searchKey, @Created, @starts, @closed, @IsCancelled)
+            INSERT INTO meeting
+              (id, slug, name, search_key, created, starts, closed, cancelled, idempotent_id, duration)
+            VALUES (@id, @Slug, @Name, @searchKey, @Created, @starts, @closed, @IsCancelled, @idempotentId, @duration)
             ON CONFLICT (id) DO UPDATE
             SET closed = coalesce(meeting.closed, excluded.closed), starts = excluded.starts,
                 cancelled = (meeting.cancelled OR excluded.cancelled),
-                name = excluded.name, search_key = excluded.search_key
+                name = excluded.name, search_key = excluded.search_key, duration = excluded.duration
             WHERE (meeting.closed IS NULL AND excluded.closed IS NOT NULL)
                OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1) OR meeting.name <> excluded.name
                OR meeting.search_key <> excluded.search_key
+               OR coalesce(meeting.duration, 0) <> coalesce(excluded.duration, 0)
             """,
             row,
             cancellationToken
@@ -250,6 +256,8 @@ public sealed class MeetingList(Tables tables)
         DateTimeOffset? Closed,
         bool Cancelled,
         int? Outcome,
+        string IdempotentId,
+        int? Duration,
         int Occurrence
     )
     {
@@ -264,7 +272,9 @@ public sealed class MeetingList(Tables tables)
                 Closed,
                 Cancelled,
                 Outcome: (MeetingOutcome?)Outcome,
-                Occurrence: Occurrence == 0 ? null : Occurrence
+                Occurrence: Occurrence == 0 ? null : Occurrence,
+                IdempotentId: IdempotentId,
+                Duration: Duration
             );
     }
 }
