@@ -50,8 +50,8 @@ public sealed partial class MeetingOptions : ISettings
     public int MaxLinks { get; set; } = 200;
 
     /// <summary>
-    /// Users with a personal link get a push reminder this long before the meeting starts. 00:00:00 disables reminders.
-    /// Default: 15 minutes.
+    /// Users with a personal link get a push reminder this long before the meeting starts. 00:00:00 disables it and
+    /// the push of the day before. Default: 15 minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);

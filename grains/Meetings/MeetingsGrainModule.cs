@@ -46,7 +46,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<InvitationOutbox>()
             .AddSingleton<WaitingInvitations>()
             .AddSingleton<IMailReviewer, InvitationReviewer>()
-            .AddSingleton<PushReminders>()
+            .AddSingleton<MeetingPushes>()
             .AddSingleton<DeclineReporter>()
             .AddSingleton<MeetingWebhooks>()
             .AddSingleton<MeetingReconciler>()

@@ -8,7 +8,7 @@ namespace Actors.Api.Meetings;
 /// </param>
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
-/// <param name="User">The user of the notification service who gets a reminder before the meeting.</param>
+/// <param name="User">The user of the notification service who gets reminders, changes and a cancellation.</param>
 /// <param name="Role"><c>user</c> (the default) or <c>agent</c>. An agent joins as a moderator.</param>
 /// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
 /// <param name="Locale">

@@ -10,7 +10,7 @@ namespace Actors.Meetings;
 /// <param name="Name">The participant's display name.</param>
 /// <param name="Email">The recipient of the invitation, or null.</param>
 /// <param name="User">
-/// The user of the notification service who gets a reminder before the meeting, or null for no reminder.
+/// The user of the notification service who gets reminders, changes and a cancellation, or null.
 /// </param>
 /// <param name="IsSingle">Whether the link can be used only once.</param>
 /// <param name="NotBefore">When the link becomes valid, or null if only the meeting's own time limits apply.</param>

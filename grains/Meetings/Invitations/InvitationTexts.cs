@@ -1,10 +1,10 @@
 namespace Actors.Meetings;
 
-/// <summary>The texts of invitations and reminders in one language.</summary>
+/// <summary>The texts of invitations, reminders and pushes in one language.</summary>
 /// <param name="zone">The time zone in which times are shown, because the recipient's time zone is unknown.</param>
 public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 {
-    private const int MaxReminderNameLength = 150;
+    private const int MaxPushNameLength = 150;
 
     public TimeZoneInfo Zone => zone;
 
@@ -111,15 +111,41 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         return plan.ItemsToPrepare.IsEmpty ? link : $"{link}\n{DescribeItemsToPrepare(plan)}";
     }
 
-    /// <summary>Returns the title and body of the push reminder that is sent shortly before the meeting.</summary>
-    internal (string Summary, string Body) GetPushReminder(string name, DateTimeOffset start)
+    /// <summary>Returns the title and body of a push. A lock screen shows them, so they omit staff's reasons.</summary>
+    internal (string Summary, string Body) GetPush(PushKind kind, string name, DateTimeOffset? start)
     {
-        var clock = language.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(start, zone).DateTime));
-        var line = new string([.. name.Where(character => !char.IsControl(character)).Take(MaxReminderNameLength)]);
-        return (
-            language.L("Starting soon: {meeting}", line),
-            language.L("Your meeting starts at {time} ({zone}). Open this notification to join.", clock, zone.Id)
-        );
+        var line = new string([.. name.Where(character => !char.IsControl(character)).Take(MaxPushNameLength)]);
+        if (kind is PushKind.Cancelled)
+        {
+            return (
+                AppendStart(language.L("Cancelled: {meeting}", line), start),
+                language.L("Your invitation to “{meeting}” has been cancelled. Your link no longer works.", line)
+            );
+        }
+
+        return (kind, start) switch
+        {
+            (PushKind.StartingSoon, { } time) => (
+                language.L("Starting soon: {meeting}", line),
+                language.L(
+                    "Your meeting starts at {time} ({zone}). Open this notification to join.",
+                    language.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, zone).DateTime)),
+                    zone.Id
+                )
+            ),
+            (PushKind.DayBefore, { } time) => (
+                language.L("Reminder: {meeting}", line),
+                language.L("Your meeting is on {date}.", FormatTime(time))
+            ),
+            (PushKind.Moved, { } time) => (
+                language.L("Changed: {meeting}", line),
+                language.L("Your meeting has been moved to {date}.", FormatTime(time))
+            ),
+            _ => (
+                AppendStart(language.L("Changed: {meeting}", line), start),
+                language.L("Your meeting has changed. Open this notification for the details.")
+            ),
+        };
     }
 
     private string LinkLabel => language.L("Your personal link:");

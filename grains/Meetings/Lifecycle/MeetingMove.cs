@@ -102,7 +102,7 @@ internal sealed class MeetingMove
         };
     }
 
-    /// <summary>Returns the moved link, with a pending email if its invitation changes and is still of use.</summary>
+    /// <summary>Returns the moved link, with a pending email and push if its invitation changes.</summary>
     public StoredLink Apply(StoredLink link, DateTimeOffset now)
     {
         if (link.Revoked is not null)
@@ -112,6 +112,13 @@ internal sealed class MeetingMove
 
         var content = Apply(link.Content);
         var moved = ChangesStart ? link.Move(content) : link.Extend(content.NotAfter);
+        if (ChangesInvitation)
+        {
+            moved = ChangesStart
+                ? moved.AddNotice(PushKind.Moved, now, _previousStart)
+                : moved.AddNotice(PushKind.Changed, now);
+        }
+
         return ChangesInvitation && End > now && !moved.HasExpired(now) ? moved.AnnounceChange(now) : moved;
     }
 

@@ -10,7 +10,7 @@ internal sealed class MeetingReconciler(
     MeetingHistory history,
     MeetingWebhooks webhooks,
     InvitationOutbox outbox,
-    PushReminders pushReminders,
+    MeetingPushes pushes,
     OutcomeAnnouncer outcomes,
     DeclineReporter declines,
     TimeProvider time
@@ -36,7 +36,7 @@ internal sealed class MeetingReconciler(
         // The receiver of an event finds the meeting through the index.
         state = await webhooks.FlushAsync(state);
         state = await outcomes.AnnounceAsync(meetingId, state);
-        state = await pushReminders.ReconcileAsync(meetingId, state);
+        state = await pushes.ReconcileAsync(meetingId, state);
         state = await outbox.QueuePendingAsync(meetingId, state);
         state = await outbox.QueueDueRemindersAsync(meetingId, state);
         return await declines.ReconcileAsync(meetingId, state);
@@ -58,7 +58,7 @@ internal sealed class MeetingReconciler(
         DateTimeOffset?[] dueTimes =
         [
             latest,
-            pushReminders.GetNextDueTime(state),
+            pushes.GetNextDueTime(state),
             outbox.GetNextReminderTime(state),
             declines.GetNextDueTime(state),
             outcomes.GetNextDueTime(state),

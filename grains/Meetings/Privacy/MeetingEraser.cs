@@ -8,7 +8,7 @@ namespace Actors.Meetings;
 internal sealed class MeetingEraser(
     MeetingExpiry expiry,
     RecordingRemover recordings,
-    PushReminders pushReminders,
+    MeetingPushes pushes,
     WaitingInvitations waiting,
     OutcomeAnnouncer outcomes,
     MeetingIndexer indexer,
@@ -31,7 +31,7 @@ internal sealed class MeetingEraser(
         }
 
         var now = time.GetUtcNow();
-        await pushReminders.DeleteAsync(meetingId, state.Links);
+        await pushes.DeleteAsync(meetingId, state.Links);
         await recordings.QueueDeletionAsync(meetingId, state.GetMeeting(), now + s_maxBbbClockSkew, isErasure: true);
         return new MeetingState { ErasedAt = now };
     }
@@ -69,7 +69,7 @@ internal sealed class MeetingEraser(
 
         if (erasure.Link is { } link)
         {
-            await pushReminders.DeleteAsync(meetingId, [link]);
+            await pushes.DeleteAsync(meetingId, [link]);
         }
     }
 

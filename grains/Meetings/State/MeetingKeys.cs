@@ -72,16 +72,20 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     /// <summary>Derives the <c>userID</c> under which BigBlueButton reports a link's holder.</summary>
     public ValueTask<string> DeriveUserIdAsync(StoredLink link) => DeriveAsync($"link-user-{link.Number}");
 
-    /// <remarks>
-    /// The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable, because
-    /// the message contains the personal link.
-    /// </remarks>
-    public async Task<string> DerivePushReminderIdAsync(StoredLink link)
-    {
-        var suffix = link.Moves == 0 ? "" : $"-{link.Moves}";
-        var purpose = $"reminder-{link.Number}-{link.Created.UtcTicks}{suffix}";
-        return "meeting-" + await DeriveAsync(purpose);
-    }
+    /// <param name="move">How many times the start had changed.</param>
+    public Task<string> DeriveStartingSoonIdAsync(StoredLink link, int move) =>
+        DerivePushIdAsync("reminder", link, move);
+
+    /// <param name="notice">The <see cref="PushNotice.Number"/>.</param>
+    public Task<string> DeriveNoticeIdAsync(StoredLink link, int notice) => DerivePushIdAsync("notice", link, notice);
+
+    /// <param name="notice">How many notices the link had had.</param>
+    public Task<string> DeriveDayBeforeIdAsync(StoredLink link, int notice) =>
+        DerivePushIdAsync("day-before", link, notice);
+
+    /// <summary>Derives the topic by which a link's push replaces earlier ones, also on an offline device.</summary>
+    public ValueTask<string> DerivePushTopicAsync(StoredLink link) =>
+        DeriveAsync($"push-topic-{link.Number}-{link.Created.UtcTicks}");
 
     /// <summary>Returns a hash that recognizes a repeated request for the same person's link.</summary>
     public ValueTask<string> HashLinkAsync(LinkDefinition link) => DeriveAsync($"erased-link\n{link.Id}\n{link.Name}");
@@ -98,6 +102,16 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
         var suffix = renewals == 0 ? "" : $"-{renewals}";
         var purpose = $"link-{number}-{created.UtcTicks}{suffix}";
         return $"{number}-{await DeriveAsync(purpose)}";
+    }
+
+    /// <remarks>
+    /// The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable, because
+    /// the message contains the personal link.
+    /// </remarks>
+    private async Task<string> DerivePushIdAsync(string kind, StoredLink link, int count)
+    {
+        var suffix = count == 0 ? "" : $"-{count}";
+        return "meeting-" + await DeriveAsync($"{kind}-{link.Number}-{link.Created.UtcTicks}{suffix}");
     }
 
     private ValueTask<string> DeriveAgentKeyAsync(int renewals) =>

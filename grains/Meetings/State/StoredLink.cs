@@ -14,7 +14,7 @@ namespace Actors.Meetings;
 /// has been queued.
 /// </param>
 /// <param name="Joined">The number of successful joins through the link.</param>
-/// <param name="IsReminded">Whether the push reminder before the meeting has been sent.</param>
+/// <param name="IsReminded">Whether the push shortly before the start has been sent.</param>
 /// <param name="Original">
 /// The definition as it was created, or null if the link has never been moved. A repeated request is compared with it.
 /// </param>
@@ -31,6 +31,8 @@ namespace Actors.Meetings;
 /// <param name="Declined">When the guest said that she cannot come to the current start, or null.</param>
 /// <param name="DeclineReport">What hosts and webhooks last learned about <c>Declined</c>, or null for nothing.</param>
 /// <param name="RemindedSequence">The <c>Sequence</c> of the last invitation whose reminder email came due.</param>
+/// <param name="Notice">The latest change that a push announces, or null.</param>
+/// <param name="RemindedNotice">How many notices it had when its push of the day before last came due.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -56,7 +58,9 @@ internal sealed record StoredLink(
     string? InheritedCalendarId = null,
     DateTimeOffset? Declined = null,
     DeclineReport? DeclineReport = null,
-    int? RemindedSequence = null
+    int? RemindedSequence = null,
+    PushNotice? Notice = null,
+    int? RemindedNotice = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
@@ -71,6 +75,8 @@ internal sealed record StoredLink(
     /// <summary>Returns whether a staff member created the link by joining from the console.</summary>
     public bool IsOwnHostLink() =>
         Content is { Role: MeetingRole.Agent, Email: null } && Content.Id == LinkDefinition.GetOwnHostId(Content.Name);
+
+    public int CountNotices() => Notice?.Number ?? 0;
 
     public bool IsSpent() => Content.IsSingle && GetKeyUseTime() is not null;
 
@@ -101,10 +107,10 @@ internal sealed record StoredLink(
 
     /// <summary>
     /// Returns a revoked copy of the link. If an invitation was requested, also increments the sequence number, which
-    /// causes a cancellation email to be sent.
+    /// causes a cancellation email to be sent. A portal user gets a push.
     /// </summary>
     public StoredLink Revoke(DateTimeOffset now) =>
-        this with
+        AddNotice(PushKind.Cancelled, now) with
         {
             Revoked = now,
             Sequence = Invited is null ? Sequence : Sequence + 1,
@@ -114,7 +120,7 @@ internal sealed record StoredLink(
     public string GetSite(StoredMeeting meeting, OrganisationProfile organisation) =>
         organisation.PublicUrl ?? Address ?? meeting.Address;
 
-    /// <summary>Returns a revoked copy of the link that has no email to send.</summary>
+    /// <summary>Returns a revoked copy of the link that has no email or push to send.</summary>
     public StoredLink RevokeSilently(DateTimeOffset at) => this with { Revoked = at, Mailed = Sequence + 1 };
 
     /// <summary>Returns a copy for a new start. The reminder is sent again, and a spent link is renewed.</summary>
@@ -143,6 +149,10 @@ internal sealed record StoredLink(
     /// <summary>Returns a copy with a pending updated invitation, if the link's holder was invited by email.</summary>
     public StoredLink AnnounceChange(DateTimeOffset now) =>
         Invited is null ? this : this with { Sequence = Sequence + 1, Rescheduled = now };
+
+    /// <summary>Returns a copy with a pending push, if the link's holder is a portal user.</summary>
+    public StoredLink AddNotice(PushKind kind, DateTimeOffset now, DateTimeOffset? formerStart = null) =>
+        Content.User is null ? this : this with { Notice = new(CountNotices() + 1, kind, now, formerStart) };
 
     /// <summary>Returns a copy with a pending invitation. A spent link is renewed.</summary>
     /// <param name="address">The base URL to use in the invitation, or null to keep the link's.</param>

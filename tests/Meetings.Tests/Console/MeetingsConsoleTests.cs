@@ -347,6 +347,28 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task RescheduleDialog_ForAPortalUser_DoesNotAskTheClerkToInformHer()
+    {
+        var meeting = await CreateMeetingAsync("Portal booking", "2099-05-08T09:00:00Z");
+        var links = $"/api/meetings/{meeting["id"]}/links";
+        await host.PostAsync(
+            links,
+            new
+            {
+                id = "lea",
+                name = "Léa Portail",
+                user = "lea",
+            }
+        );
+        await host.PostAsync(links, new { id = "omar", name = "Omar Haddad" });
+        await using var page = await host.OpenPageAsync($"/console/meetings/{meeting["number"]}");
+
+        await page.ClickAsync("Edit or reschedule");
+
+        page.ShouldShow("inform them yourself: Omar Haddad.");
+    }
+
+    [Fact]
     public async Task ServersPage_RemovedServerWithPendingDeletions_WarnsUntilTheyAreMarkedAsDone()
     {
         var cancellation = TestContext.Current.CancellationToken;

@@ -61,7 +61,7 @@ public sealed class ReminderTests(SharedCluster cluster)
                 User = GetUserId(world, "later"),
             }
         );
-        await world.Meeting.RevokeLinkAsync("gone");
+        await world.Meeting.RevokeLinkAsync("gone", notifies: false);
 
         await AdvanceAsync(world, TimeSpan.FromMinutes(50));
         await AdvanceUntilRemindedAsync(world, "there");
@@ -92,65 +92,27 @@ public sealed class ReminderTests(SharedCluster cluster)
 
         await world.Meeting.RescheduleAsync(new(world.Start.AddMinutes(-55)));
 
-        await AdvanceUntilRemindedAsync(world, "marie");
-        var reminder = Assert.Single(await ListNotificationsAsync(world, "marie"));
-        Assert.Contains("09:05", reminder.Content.Body, StringComparison.Ordinal);
+        await world.Cluster.AdvanceUntilAsync(
+            async () => (await ListNotificationsAsync(world, "marie")).Count == 2,
+            TimeSpan.FromMilliseconds(100),
+            TestContext.Current.CancellationToken
+        );
+        Assert.All(await ListNotificationsAsync(world, "marie"), push =>
+            Assert.Contains("09:05", push.Content.Body, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
-    public async Task Reminder_OfARevokedLink_IsDeleted()
+    public async Task Reminder_OfASilentlyRevokedLink_LeavesTheListWithoutACancellation()
     {
         await using var world = await CreateWorldAsync();
         world.Advance(TimeSpan.FromMinutes(55));
         await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = GetUserId(world, "marie") });
         await AdvanceUntilRemindedAsync(world, "marie");
 
-        await world.Meeting.RevokeLinkAsync("marie");
+        await world.Meeting.RevokeLinkAsync("marie", notifies: false);
 
         Assert.Empty(await ListNotificationsAsync(world, "marie"));
-    }
-
-    [Theory]
-    [InlineData("cancel")]
-    [InlineData("move")]
-    [InlineData("revoke")]
-    public async Task Reminder_NoLongerTrue_IsRemovedFromTheDevice(string change)
-    {
-        await using var world = await CreateWorldAsync();
-        var pushes = (AcceptingPushSender)world.Cluster.Services.GetRequiredService<IPushSender>();
-        var user = GetUserId(world, "marie");
-        var endpoint = $"https://push.example.org/{user}";
-        var device = new SubscribeDevice(new(endpoint, [4], [1], Expires: null), "Chrome", Replaces: null);
-        await world.Cluster.Grains.GetUserGrain(user).SubscribeDeviceAsync(device);
-        world.Advance(TimeSpan.FromMinutes(50));
-        await world.AddLinkAsync(MeetingWorld.CreateLinkContent() with { User = user });
-        await AdvanceUntilRemindedAsync(world, "marie");
-        var id = (await ListNotificationsAsync(world, "marie"))[0].Id;
-        await AdvanceUntilAsync(async () =>
-            await world.Cluster.Grains.GetMessageGrain(id).GetDeliveriesAsync(id) is [{ State: DeliveryState.Sent }]
-        );
-
-        Task changing = change switch
-        {
-            "cancel" => world.Meeting.CancelAsync(),
-            "move" => world.Meeting.RescheduleAsync(new(world.Start.AddDays(7))),
-            _ => world.Meeting.RevokeLinkAsync("marie"),
-        };
-        await changing;
-
-        await AdvanceUntilAsync(() => Task.FromResult(pushes.ListPayloads(endpoint).Count == 2));
-        var removal = pushes.ListPayloads(endpoint)[1];
-        Assert.Equal((id, true), ((string)removal["id"]!, (bool)removal["remove"]!));
-        world.AdvanceDays(1);
-        await world.Meeting.UpdateListAsync();
-        Assert.Null(await world.Cluster.Grains.GetMessageGrain(id).GetAsync());
-
-        Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
-            world.Cluster.AdvanceUntilAsync(
-                condition,
-                TimeSpan.FromMilliseconds(100),
-                TestContext.Current.CancellationToken
-            );
     }
 
     /// <summary>Creates a meeting that starts in an hour.</summary>

@@ -2,7 +2,7 @@ using Actors.ApiKit.Simulation;
 
 namespace Actors.Meetings.Tests.Simulation;
 
-/// <summary>Checks the emails, the calendars that follow from them, and the push reminders.</summary>
+/// <summary>Checks the emails, the calendars that follow from them, and the pushes.</summary>
 internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, string> facts)
 {
     private const string IsTrue = "messages: an email is true when it is sent";
@@ -39,6 +39,9 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         Language.English.FormatTime(TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, World.Zone).DateTime));
 
     private static bool Says(Email email, string text) => email.Text.Contains(text, StringComparison.Ordinal);
+
+    private static bool HasTitle(NotificationInfo push, string start) =>
+        push.Content.Summary.StartsWith(start, StringComparison.Ordinal);
 
     private void ExcuseLateInvitations()
     {
@@ -212,12 +215,34 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         }
     }
 
+    private void CheckNotice(NotificationInfo push, HeldLink? link)
+    {
+        Invariant.Holds("messages: a push goes to the holder of its link", link is not null, $"{push}");
+        Invariant.Holds("withdrawals: an erased link leaves no push", link.Ending is not Ending.Erased, $"{push}");
+        var booking = world.Bookings[link.Topic];
+        var text = $"{push.Content.Summary} {push.Content.Body}";
+        var isTrue = HasTitle(push, "Cancelled")
+            ? !link.IsActive || !booking.IsOpen
+            : link.IsActive && booking.IsOpen && text.Contains(FormatClock(booking.Start), StringComparison.Ordinal);
+        Invariant.Holds(
+            "messages: a push is true",
+            isTrue || (world.RestoredAt is not null && (!link.IsActive || !booking.IsOpen)),
+            $"{link} for {booking.Start:u}, {booking.State}: {push}"
+        );
+    }
+
     private async Task CheckRemindersAsync(Person person)
     {
         var user = world.Get<IGrainFactory>().GetUserGrain(person.GetUser()!);
-        var reminders = (await user.ListNotificationsAsync(new(IsNew: true, Before: null, 50))).Items;
+        var pushes = (await user.ListNotificationsAsync(new(IsNew: true, Before: null, 50))).Items;
+        var reminders = pushes.Where(push => HasTitle(push, "Starting soon")).ToList();
         facts[$"reminders of {person}"] = string.Join(" | ", reminders.Select(reminder => reminder.Content.Body));
         var links = world.Links.FindAll(link => link.Person == person);
+        foreach (var push in pushes.Where(push => !HasTitle(push, "Starting soon")))
+        {
+            CheckNotice(push, links.Find(held => Leads(push, held)));
+        }
+
         foreach (var reminder in reminders)
         {
             var link = links.Find(held => Leads(reminder, held));
