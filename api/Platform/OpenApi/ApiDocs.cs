@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc.ApiExplorer;
 using Microsoft.AspNetCore.OpenApi;
+using Swashbuckle.AspNetCore.SwaggerUI;
 
 namespace Actors.Api.Hosting;
 
@@ -56,6 +57,9 @@ internal static class ApiDocs
             ui.RoutePrefix = "docs";
             ui.DocumentTitle = "API documentation";
             ui.HeadContent = $"""<link rel="icon" href="/brand/icon-192.png"><style>{Style}</style>""";
+            // The whole API has hundreds of operations and schemas, which take long to display all at once.
+            ui.DocExpansion(DocExpansion.None);
+            ui.DefaultModelsExpandDepth(0);
             foreach (var name in ListDocuments(modules))
             {
                 ui.SwaggerEndpoint($"/openapi/{name}.json", GetTitle(name));
@@ -63,15 +67,15 @@ internal static class ApiDocs
         });
     }
 
-    /// <remarks>Swagger UI opens the first. The whole API is last, because it takes long to display.</remarks>
+    /// <remarks>Swagger UI opens the first, which is the one for new programs.</remarks>
     private static string[] ListDocuments(IReadOnlyList<IApiModule> modules) =>
-        [ForeignProtocols, .. modules.Select(module => module.Product.Name), Platform, OwnApi];
+        [OwnApi, .. modules.Select(module => module.Product.Name), Platform, ForeignProtocols];
 
     private static string GetTitle(string name) =>
         name switch
         {
             ForeignProtocols => "The specifications' routes",
-            OwnApi => "API: everything (large)",
+            OwnApi => "API: everything",
             _ => $"API: {name}",
         };
 
