@@ -16,9 +16,8 @@ public sealed class DocsPageTests(SharedApiFactory api)
 
         // Swagger UI opens the first document, unless this setting names another.
         Assert.Null(settings["urls.primaryName"]);
-        var url = (string)settings["urls"]![0]!["url"]!;
-        Assert.Equal("/openapi/v1.json", url);
-        var document = new ApiDocument((await client.GetFromJsonAsync<JsonNode>(url, Cancellation))!);
+        Assert.Equal("/openapi/v1.json", (string?)settings["urls"]![0]!["url"]);
+        var document = (await ApiContract.GetPublishedAsync()).Own;
         string[] needed =
         [
             "POST /api/meetings",

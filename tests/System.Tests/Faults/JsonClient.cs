@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Faults;
 
-/// <summary>Calls the API with plain JSON. An error response fails the test.</summary>
+/// <summary>Calls the API with plain JSON. An error response throws an <see cref="HttpRequestException"/>.</summary>
 internal sealed class JsonClient(Uri address, string token) : IDisposable
 {
     public HttpClient Http { get; } =
@@ -15,6 +15,8 @@ internal sealed class JsonClient(Uri address, string token) : IDisposable
     public Task<JsonNode> PutAsync(string path, object body) => SendAsync(HttpMethod.Put, path, body);
 
     public Task<JsonNode> PatchAsync(string path, object body) => SendAsync(HttpMethod.Patch, path, body);
+
+    public Task<JsonNode> DeleteAsync(string path) => SendAsync(HttpMethod.Delete, path, body: null);
 
     public Task WaitUntilAvailableAsync(string path) =>
         Poll.UntilAsync(
@@ -39,7 +41,12 @@ internal sealed class JsonClient(Uri address, string token) : IDisposable
 
         using var response = await Http.SendAsync(request, Cancellation);
         var text = await response.Content.ReadAsStringAsync(Cancellation);
-        Assert.True(response.IsSuccessStatusCode, $"{method} {path} returned {response.StatusCode}: {text}");
+        if (!response.IsSuccessStatusCode)
+        {
+            var message = $"{method} {path} returned {response.StatusCode}: {text}";
+            throw new HttpRequestException(message, inner: null, response.StatusCode);
+        }
+
         return text is "" ? new JsonObject() : JsonNode.Parse(text)!;
     }
 }

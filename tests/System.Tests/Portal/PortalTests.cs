@@ -1,0 +1,76 @@
+namespace Actors.SystemTests.Portal;
+
+public sealed class PortalTests
+{
+    /// <summary>Only the console hands a meeting over, and only retention deletes one.</summary>
+    private static readonly string[] s_typesWithoutRoute = ["meeting.handed_over", "meeting.deleted"];
+
+    [Flags]
+    private enum Fault
+    {
+        None = 0,
+        Outage = 1,
+        Kill = 2,
+    }
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    [Trait("Category", "Gate")]
+    public Task Portal_AfterRandomChangesAnOutageAndAKill_HasTheSameRecordsAsActors() =>
+        RunAsync(seed: 1, [Fault.None, Fault.Outage, Fault.Kill, Fault.None, Fault.None]);
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public Task Portal_AfterFaultsInRandomOrder_HasTheSameRecordsAsActors(int seed)
+    {
+        Fault[] rounds =
+        [
+            Fault.None,
+            Fault.None,
+            Fault.None,
+            Fault.Outage,
+            Fault.Kill,
+            Fault.Kill,
+            Fault.Outage | Fault.Kill,
+        ];
+        new Random(seed).Shuffle(rounds);
+        return RunAsync(seed, rounds);
+    }
+
+    /// <remarks>It compares after every round, because a later event would repair what a missing one has left.</remarks>
+    private static async Task RunAsync(int seed, Fault[] rounds)
+    {
+        await using var town = await PortalTown.StartAsync(seed);
+        await town.SetUpAsync();
+        await town.AssertPortalCatchesUpAsync("the setup");
+        var portal = town.Portal;
+
+        foreach (var (index, fault) in rounds.Index())
+        {
+            if (fault.HasFlag(Fault.Outage))
+            {
+                portal.FailAtNextEvent();
+            }
+
+            var work = fault.HasFlag(Fault.Kill) ? town.WorkUntilKilledAsync() : town.WorkAsync();
+            await work;
+            if (fault.HasFlag(Fault.Outage))
+            {
+                await Poll.UntilAsync(() => portal.IsDown, Cancellation);
+                portal.Recover();
+            }
+
+            await town.AssertPortalCatchesUpAsync($"round {index + 1} ({fault})");
+        }
+
+        // The comparisons prove something only if each kind of change and of fault has taken place.
+        var neverDone = town.Clerks.SelectMany(clerk => clerk.NeverDone).ToList();
+        Assert.True(neverDone.Count == 0, string.Join('\n', neverDone));
+        var heardTypes = portal.Events.Select(received => received.Type);
+        Assert.Empty(CitizenPortal.EventTypes.Except(s_typesWithoutRoute).Except(heardTypes));
+        Assert.NotEmpty(portal.Repetitions);
+    }
+}
