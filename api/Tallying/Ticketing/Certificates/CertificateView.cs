@@ -26,6 +26,7 @@ namespace Actors.Api.Tallying.Ticketing;
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
 /// <param name="Sessions">Without a session, <c>every</c> or <c>any</c>. Null if no one has chosen.</param>
+/// <param name="Deleted">Whether the ticket has left the list of attendees. It is then also revoked and erased.</param>
 public sealed record CertificateView(
     Guid Id,
     IReadOnlyDictionary<string, string> Data,
@@ -46,7 +47,8 @@ public sealed record CertificateView(
     int GuessableBarcodeCount,
     bool Erased,
     Guid? SessionId,
-    string? Sessions
+    string? Sessions,
+    bool Deleted
 )
 {
     internal static CertificateView From((CertificateInfo Certificate, CertificateLink? Link) found) =>
@@ -70,6 +72,7 @@ public sealed record CertificateView(
             found.Certificate.Barcodes?.Count(barcode => barcode.IsGuessable) ?? 0,
             found.Certificate.Erased,
             found.Certificate.SessionId,
-            SessionScopes.Format(found.Certificate.Scope)
+            SessionScopes.Format(found.Certificate.Scope),
+            found.Certificate.Deleted
         );
 }
