@@ -14,6 +14,7 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
 {
     private readonly WebApplication _app = LoopbackServer.Create();
     private readonly ConcurrentDictionary<string, ReceivedWebhook> _events = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> _successors = new(StringComparer.Ordinal);
     private readonly Channel<string> _pathsToFetch = Channel.CreateUnbounded<string>();
     private readonly CancellationTokenSource _stopping = new();
     private Task _fetching = Task.CompletedTask;
@@ -102,19 +103,27 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
         actors.Dispose();
     }
 
-    /// <summary>Returns the routes of the records that an event names.</summary>
-    public static IEnumerable<string> ListPaths(ReceivedWebhook received) =>
-        received.Data["items"]!.AsArray().SelectMany(item => ListPaths(received.Type, item!));
-
-    private static IEnumerable<string> ListPaths(string type, JsonNode item) =>
+    /// <summary>Returns the routes of the records that an item of an event concerns.</summary>
+    private IEnumerable<string> ListPaths(string type, JsonNode item) =>
         type.Split('.')[0] switch
         {
-            "meeting" => [$"{PortalRecord.Meetings}/{item["id"]}"],
+            "meeting" => [PortalRecord.GetMeetingPath(item)],
             "permit" => [$"{PortalRecord.Permits}/{item["id"]}"],
-            _ => new[] { item["certificateId"], item["successorId"] }
-                .OfType<JsonNode>()
-                .Select(id => $"{PortalRecord.GetTicketsPath((string?)item["campaign"])}/{id}"),
+            _ => ListCertificates(item).Select(id => $"{PortalRecord.GetTicketsPath((string?)item["campaign"])}/{id}"),
         };
+
+    /// <summary>A late scan can name a replaced certificate, and changes the balance of the current one.</summary>
+    private string[] ListCertificates(JsonNode item)
+    {
+        var ticket = (string)item["ticket"]!;
+        if ((string?)item["successor"] is { } successor)
+        {
+            _successors[ticket] = successor;
+        }
+
+        var named = (string)item["certificate"]!;
+        return _successors.TryGetValue(ticket, out var current) ? [named, current] : [named];
+    }
 
     private async Task ReceiveAsync(HttpContext http)
     {
@@ -151,7 +160,8 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
     {
         if (_events.TryAdd(received.Id, received))
         {
-            foreach (var path in ListPaths(received))
+            var items = received.Data["items"]!.AsArray();
+            foreach (var path in items.SelectMany(item => ListPaths(received.Type, item!)))
             {
                 Interlocked.Increment(ref _unfetchedCount);
                 _pathsToFetch.Writer.TryWrite(path);
@@ -181,7 +191,7 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
         }
     }
 
-    /// <returns>False if Actors is unavailable.</returns>
+    /// <returns>False if Actors is unavailable, or if a ticket was transferred before its balance was read.</returns>
     private async Task<bool> TryFetchAsync(string path)
     {
         try
@@ -195,7 +205,8 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
                 Records.TryRemove(path, out _);
             }
         }
-        catch (HttpRequestException error) when (error.StatusCode is null or HttpStatusCode.ServiceUnavailable)
+        catch (HttpRequestException error)
+            when (error.StatusCode is null or HttpStatusCode.ServiceUnavailable or HttpStatusCode.Conflict)
         {
             return false;
         }

@@ -2,7 +2,7 @@ using Actors.SystemTests.Faults;
 
 namespace Actors.SystemTests.Portal;
 
-/// <summary>A member of staff who does each of her tasks once in a round, in random order and to random records.</summary>
+/// <summary>A member of staff who does each of her tasks once a round, in random order, to random records.</summary>
 /// <remarks>
 /// She changes a record at most once in a round. Otherwise, the event of one change would hide that another has none.
 /// </remarks>
@@ -51,15 +51,11 @@ internal abstract class Clerk(JsonClient staff, int seed)
         }
     }
 
-    protected static ClerkTask Do(string name, Func<Task> run) =>
-        new(
-            name,
-            async () =>
-            {
-                await run();
-                return true;
-            }
-        );
+    protected static ClerkTask Do(string name, Func<Task> run) => new(name, async () =>
+        {
+            await run();
+            return true;
+        });
 
     protected static StringContent CreateFile(string header, IEnumerable<string> rows) =>
         new(string.Join('\n', rows.Prepend(header)), Encoding.UTF8, "text/csv");
@@ -76,20 +72,16 @@ internal abstract class Clerk(JsonClient staff, int seed)
         int count,
         Func<PortalRecord, bool> isSuitable,
         Func<PortalRecord[], Task> change
-    ) =>
-        new(
-            name,
-            async () =>
+    ) => new(name, async () =>
+        {
+            if (Take(count, isSuitable) is not [_, ..] records)
             {
-                if (Take(count, isSuitable) is not [_, ..] records)
-                {
-                    return false;
-                }
-
-                await change(records);
-                return true;
+                return false;
             }
-        );
+
+            await change(records);
+            return true;
+        });
 
     /// <summary>Chooses up to a number of records that she has not changed in this round.</summary>
     protected PortalRecord[] Take(int count, Func<PortalRecord, bool> isSuitable)
@@ -101,7 +93,7 @@ internal abstract class Clerk(JsonClient staff, int seed)
         return taken;
     }
 
-    /// <summary>Returns a word so unlike the others that no import or search takes two of them for one person.</summary>
+    /// <summary>Returns a word so unlike the others that no import or search takes two for one person.</summary>
     protected string InventName() => "N" + Random.GetString("abcdefghijklmnopqrstuvwxyz", 9);
 
     /// <summary>Answers a person's request for the erasure of one kind of record.</summary>

@@ -19,19 +19,21 @@ internal sealed class MeetingClerk(JsonClient staff, int seed) : Clerk(staff, se
             Change("change the place", IsOpen, meeting =>
                 RescheduleAsync(meeting, new { start = meeting.Json["start"], place = InventName() })
             ),
-            Change("add a guest", IsOpen, meeting => AddLinkAsync(meeting.Path, "user")),
-            Change("add a host", IsOpen, meeting => AddLinkAsync(meeting.Path, "agent")),
+            Change("add a guest", IsOpen, meeting => AddLinkAsync(GetPath(meeting), "user")),
+            Change("add a host", IsOpen, meeting => AddLinkAsync(GetPath(meeting), "agent")),
             Change("revoke a link", HasLink, meeting =>
-                Staff.DeleteAsync($"{meeting.Path}/links/{FindLink(meeting)!["id"]}")
+                Staff.DeleteAsync($"{GetPath(meeting)}/links/{FindLink(meeting)!["id"]}")
             ),
             Change("switch the shared link", IsOpen, SwitchSharedLinkAsync),
-            Change("cancel a meeting", IsOpen, meeting => Staff.PostAsync($"{meeting.Path}/cancel")),
-            Change("close a meeting", IsOpen, meeting => Staff.PostAsync($"{meeting.Path}/close")),
+            Change("cancel a meeting", IsOpen, meeting => Staff.PostAsync($"{GetPath(meeting)}/cancel")),
+            Change("close a meeting", IsOpen, meeting => Staff.PostAsync($"{GetPath(meeting)}/close")),
             Change("erase a participant", HasLink, meeting =>
                 EraseAsync((string?)FindLink(meeting)!["name"], "meeting-participant")
             ),
             Change("erase a meeting", _ => true, meeting => EraseAsync((string?)meeting.Json["name"], "meeting")),
         ];
+
+    private static string GetPath(PortalRecord meeting) => $"{PortalRecord.Meetings}/{meeting.Id}";
 
     private static bool IsOpen(PortalRecord meeting) => meeting.Json["closed"] is null;
 
@@ -65,7 +67,7 @@ internal sealed class MeetingClerk(JsonClient staff, int seed) : Clerk(staff, se
     }
 
     private Task<JsonNode> RescheduleAsync(PortalRecord meeting, object body) =>
-        Staff.PostAsync($"{meeting.Path}/reschedule", body);
+        Staff.PostAsync($"{GetPath(meeting)}/reschedule", body);
 
     private Task<JsonNode> AddLinkAsync(string path, string role) =>
         Staff.PostAsync(
@@ -80,6 +82,6 @@ internal sealed class MeetingClerk(JsonClient staff, int seed) : Clerk(staff, se
 
     private Task<JsonNode> SwitchSharedLinkAsync(PortalRecord meeting) =>
         meeting.Is("invitationOnly")
-            ? Staff.DeleteAsync($"{meeting.Path}/invitation-only")
-            : Staff.PutAsync($"{meeting.Path}/invitation-only", new { });
+            ? Staff.DeleteAsync($"{GetPath(meeting)}/invitation-only")
+            : Staff.PutAsync($"{GetPath(meeting)}/invitation-only", new { });
 }

@@ -18,6 +18,7 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
     /// <summary>The last top-up or renewal of a card, by the card's ID.</summary>
     private readonly Dictionary<string, Guid> _extensions = [];
 
+    private readonly HashSet<string> _lostCards = [];
     private string? _importId;
 
     public override async Task SetUpAsync()
@@ -56,10 +57,11 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
             Change("renew a card", IsUsable, card => ExtendAsync(card, new { renew = true })),
             Change("take an extension back", card => IsUsable(card) && _extensions.ContainsKey(card.Id), TakeBackAsync),
             Change("check in at the desk", IsAdmitted, CheckInAsync),
-            Change("scan at the door", IsAdmitted, ScanAsync),
-            Change("scan a card again", HasEntry, ScanAsync),
+            Change("scan at the door", IsAdmitted, card => ScanAsync(card, "ask")),
+            Change("scan a card again", HasEntry, card => ScanAsync(card, "ask")),
+            Change("upload an offline entry of a lost card", IsLost, card => ScanAsync(card, "admitted")),
             Change("undo an entry", HasEntry, UndoEntryAsync),
-            Change("replace a card", IsUsable, card => Staff.PostAsync($"{card.Path}/replace")),
+            Change("replace a card", IsUsable, ReplaceAsync),
             Change("transfer a card", IsUsable, card =>
                 Staff.PostAsync($"{card.Path}/transfer", new { data = new { name = InventName() } })
             ),
@@ -68,8 +70,11 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
             ChangeMany("delete cards", count: 2, IsOfMember, cards => WithdrawAsync("delete", cards)),
             Change("erase a member", IsOfMember, card => Staff.PostAsync($"{card.Path}/erasure")),
             Do("open a course", OpenCourseAsync),
-            Change("anonymise a course", ticket => IsOfCourse(ticket) && !ticket.Is("erased"), ticket =>
-                Staff.PostAsync($"/api/campaigns/{GetSlug(ticket)}/anonymise", new { confirm = GetSlug(ticket) })
+            Change(
+                "anonymise a course",
+                ticket => IsOfCourse(ticket) && !ticket.Is("erased"),
+                ticket =>
+                    Staff.PostAsync($"/api/campaigns/{GetSlug(ticket)}/anonymise", new { confirm = GetSlug(ticket) })
             ),
             Change("delete a course", IsOfCourse, ticket =>
                 Staff.DeleteAsync($"/api/campaigns/{GetSlug(ticket)}?confirm={GetSlug(ticket)}")
@@ -90,10 +95,15 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
 
     private bool HasEntry(PortalRecord card) => IsAdmitted(card) && _entries.ContainsKey(card.Id);
 
+    private bool IsLost(PortalRecord card) => _lostCards.Contains(card.Id) && !card.Is("erased");
+
     private object InventTicket() => new { data = new { name = InventName() }, type = Type };
 
     private Task<JsonNode> AddBatchAsync(string campaign, int count) =>
-        Staff.PostAsync($"{campaign}/certificates/batch", Enumerable.Range(0, count).Select(_ => InventTicket()).ToList());
+        Staff.PostAsync(
+            $"{campaign}/certificates/batch",
+            Enumerable.Range(0, count).Select(_ => InventTicket()).ToList()
+        );
 
     private Task<JsonNode> IssueAtDeskAsync() =>
         Staff.PostAsync(
@@ -145,7 +155,8 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
         RememberIfAdmitted(card, eventId, outcome);
     }
 
-    private async Task ScanAsync(PortalRecord card)
+    /// <param name="answer">What the door has answered, or <c>ask</c> to have Actors decide.</param>
+    private async Task ScanAsync(PortalRecord card, string answer)
     {
         var eventId = Guid.NewGuid();
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
@@ -153,7 +164,7 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
         {
             @event = eventId,
             certificate = card.Id,
-            answer = "ask",
+            answer,
             timestamp = now,
         };
         var upload = new
@@ -178,6 +189,12 @@ internal sealed class PassClerk(JsonClient staff, int seed) : Clerk(staff, seed)
     {
         _entries.Remove(card.Id, out var eventId);
         return Staff.PostAsync($"{card.Path}/scans/{eventId}/undo");
+    }
+
+    private async Task ReplaceAsync(PortalRecord card)
+    {
+        await Staff.PostAsync($"{card.Path}/replace");
+        _lostCards.Add(card.Id);
     }
 
     private Task<JsonNode> WithdrawAsync(string action, PortalRecord[] cards) =>

@@ -36,12 +36,18 @@ internal sealed class PermitClerk(JsonClient staff, int seed) : Clerk(staff, see
             Change("correct a permit", IsEditable, permit => Staff.PutAsync(permit.Path, CreateForm(GetName(permit)))),
             Change("change a holder", IsEditable, permit => Staff.PutAsync(permit.Path, CreateForm(InventName()))),
             Change("renew a permit", IsRenewable, permit => Staff.PostAsync($"{permit.Path}/renew", GetNextTerm())),
-            Change("remove a term", permit => IsEditable(permit) && !IsRenewable(permit), permit =>
-                Staff.DeleteAsync($"{permit.Path}/terms/{GetNextTerm().Starts:O}")
+            Change(
+                "remove a term",
+                permit => IsEditable(permit) && !IsRenewable(permit),
+                permit => Staff.DeleteAsync($"{permit.Path}/terms/{GetNextTerm().Starts:O}")
             ),
             Change("issue a QR code", permit => !IsWithdrawn(permit), IssueCodeAsync),
             Change("withdraw a permit", permit => !IsWithdrawn(permit), WithdrawAsync),
-            Change("withdraw a permit that has a QR code", permit => _permitsWithCode.Contains(permit.Id), WithdrawAsync),
+            Change(
+                "withdraw a permit that has a QR code",
+                permit => _permitsWithCode.Contains(permit.Id),
+                WithdrawAsync
+            ),
             Change("reinstate a permit", IsWithdrawn, permit => Staff.PostAsync($"{permit.Path}/reinstate")),
             Change("delete a permit", permit => permit.Is("isManual"), permit => Staff.DeleteAsync(permit.Path)),
             Change("erase a holder", _ => true, permit => Staff.PostAsync("/api/privacy/erasures", Select(permit))),

@@ -11,6 +11,8 @@ internal sealed record PortalRecord(string Path, JsonNode Json)
 
     public string Id => (string)Json["id"]!;
 
+    public static string GetMeetingPath(JsonNode item) => $"{Meetings}/by-public-id/{item["publicId"]}";
+
     public static string GetTicketsPath(string? campaign) => $"/api/campaigns/{campaign}/certificates";
 
     /// <summary>Reads a record, or returns null if it is gone.</summary>
@@ -21,12 +23,16 @@ internal sealed record PortalRecord(string Path, JsonNode Json)
             var json = (await client.GetAsync(path)).AsObject();
             if (path.StartsWith(Meetings, StringComparison.Ordinal))
             {
-                json["links"] = await client.GetAsync($"{path}/links");
+                json["links"] = await client.GetAsync($"{Meetings}/{json["id"]}/links");
             }
             else if (path.StartsWith(Permits, StringComparison.Ordinal))
             {
                 // This is the progress of background work, and no fact of the permit.
                 json.Remove("isCertificateStale");
+            }
+            else if ((bool)json["deleted"]!)
+            {
+                return null;
             }
             else if (!(bool)json["revoked"]!)
             {
@@ -38,7 +44,7 @@ internal sealed record PortalRecord(string Path, JsonNode Json)
 
             return new(path, json);
         }
-        catch (HttpRequestException error) when (error.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Gone)
+        catch (HttpRequestException error) when (error.StatusCode is HttpStatusCode.NotFound)
         {
             return null;
         }

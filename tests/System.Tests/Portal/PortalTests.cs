@@ -40,7 +40,7 @@ public sealed class PortalTests
         return RunAsync(seed, rounds);
     }
 
-    /// <remarks>It compares after every round, because a later event would repair what a missing one has left.</remarks>
+    /// <remarks>It compares after every round, because a later event would make up for a missing one.</remarks>
     private static async Task RunAsync(int seed, Fault[] rounds)
     {
         await using var town = await PortalTown.StartAsync(seed);

@@ -149,7 +149,8 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
             return null;
         }
 
-        var heard = Portal.Events.Where(received => CitizenPortal.ListPaths(received).Contains(path));
+        var id = path.Split('/')[^1];
+        var heard = Portal.Events.Where(received => received.Body.Contains(id, StringComparison.Ordinal));
         return $"{path} ({string.Join(", ", heard.Select(received => received.Type))})"
             + $"\n  Actors: {stored}\n  portal: {copy}";
     }
@@ -157,18 +158,28 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
     /// <summary>Lists the records by their invented names, so that a seed chooses the same ones in each run.</summary>
     private async Task<List<string>> ListPathsAsync()
     {
-        var campaigns = (await _staff.GetAsync("/api/campaigns"))["items"]!.AsArray();
-        var lists = campaigns
-            .Select(campaign => PortalRecord.GetTicketsPath((string?)campaign!["slug"]))
-            .Append(PortalRecord.Meetings)
-            .Append(PortalRecord.Permits);
-        var paths = new List<string>();
-        foreach (var list in lists)
+        var paths = (await ListAsync(PortalRecord.Meetings, "name")).Select(PortalRecord.GetMeetingPath).ToList();
+        var permits = await ListAsync(PortalRecord.Permits, "lastName");
+        paths.AddRange(permits.Select(permit => $"{PortalRecord.Permits}/{permit["id"]}"));
+        foreach (var campaign in await ListAsync("/api/campaigns", "name"))
         {
-            var page = await _staff.GetAsync($"{list}?limit=1000&sort={(list is PortalRecord.Permits ? "lastName" : "name")}");
-            paths.AddRange(page["items"]!.AsArray().Select(item => $"{list}/{item!["id"]}"));
+            var tickets = PortalRecord.GetTicketsPath((string?)campaign["slug"]);
+            paths.AddRange((await ListAsync(tickets, "name")).Select(ticket => $"{tickets}/{ticket["id"]}"));
         }
 
         return paths;
+    }
+
+    /// <returns>No items if the campaign has been deleted meanwhile.</returns>
+    private async Task<IEnumerable<JsonNode>> ListAsync(string path, string sort)
+    {
+        try
+        {
+            return (await _staff.GetAsync($"{path}?limit=1000&sort={sort}"))["items"]!.AsArray().OfType<JsonNode>();
+        }
+        catch (HttpRequestException error) when (error.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Gone)
+        {
+            return [];
+        }
     }
 }
