@@ -4,6 +4,8 @@
   href: specifications.md
 - name: Compared with pretix and PaperCut
   href: comparisons.md
+- name: Connect a citizen portal
+  href: how-to/portal.md
 - name: Events
   items:
     - name: Organise an event

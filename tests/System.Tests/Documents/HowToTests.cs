@@ -96,10 +96,52 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task WebhooksGuide_Runs()
+    public async Task PortalGuide_RunsAndItsWebhookHearsOfEachStep()
     {
-        await using var guide = OpenGuide("docs/how-to/webhooks.md");
+        const string LastSection = "7. Keep the portal current";
+        await using var bbb = await BbbDouble.StartAsync();
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var ownServer = new HowToServer
+        {
+            Settings =
+            [
+                $"--Bbb:Servers:visio:Url={bbb.Address}",
+                $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+                "--Webhooks:InternalHosts=127.0.0.1",
+            ],
+        };
+        await ownServer.InitializeAsync();
+        await using var guide = OpenGuide("docs/how-to/portal.md", ownServer.Api);
+        guide.Replacements["https://portal.example.org/actors-events"] = receiver.Url;
+        await guide.RunUpToSectionAsync(LastSection, Cancellation);
+        var secret = await guide.RunCommandsAsync("echo $SECRET", Cancellation);
+        await guide.RunNextBlockAsync(LastSection, Cancellation);
+
+        List<string> awaited =
+        [
+            "meeting.created",
+            "tally.ticket_issued",
+            "permit.issued",
+            "message.unreached",
+            "meeting.moved",
+        ];
+        while (awaited.Count > 0)
+        {
+            var received = await receiver.WaitForNextWebhookAsync();
+            Assert.True(received.IsSignedWith(secret));
+            awaited.Remove(received.Type);
+            if (received.Type is "meeting.moved")
+            {
+                await File.WriteAllTextAsync(Path.Combine(guide.Folder, "event.json"), received.Body, Cancellation);
+            }
+        }
+
         await guide.RunToEndAsync(Cancellation);
+        var list = await guide.RunCommandsAsync(
+            """curl -H "Authorization: Bearer $USER_TOKEN" $ACTORS/push/notifications""",
+            Cancellation
+        );
+        Assert.Contains("Your permit is ready", list, StringComparison.Ordinal);
     }
 
     [Fact]
