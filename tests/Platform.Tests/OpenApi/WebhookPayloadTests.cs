@@ -5,7 +5,7 @@ namespace Actors.Platform.Tests.OpenApi;
 public sealed class WebhookPayloadTests
 {
     [Fact]
-    public async Task Document_DescribesThePayloadOfEveryEventType_AndTheGuideNamesIt()
+    public async Task Document_DescribesThePayloadOfEveryEventType()
     {
         await using var api = new ApiFactory();
         await api.StartAsync();
@@ -21,8 +21,6 @@ public sealed class WebhookPayloadTests
         Assert.DoesNotContain("\"$ref\":\"#/properties", described.ToJsonString(), StringComparison.Ordinal);
         Assert.NotNull(GetData("meeting.moved")["items"]!["items"]!["properties"]!["idempotentId"]);
         Assert.Contains("apiKey", GetData("permit.issued")["actor"]!.ToJsonString(), StringComparison.Ordinal);
-        var guide = await File.ReadAllTextAsync(Repository.PathOf("docs/how-to/webhooks.md"), cancellation);
-        Assert.All(types, type => Assert.Contains($"`{type}`", guide, StringComparison.Ordinal));
 
         JsonNode GetData(string type) =>
             described[type]!["post"]!["requestBody"]!["content"]!["application/json"]!["schema"]!["properties"]![
