@@ -36,13 +36,15 @@ internal sealed class CampaignWebhook(HttpClient client, WebhookReceiver receive
     public static string? GetMember(ReceivedWebhook received, string name) =>
         (string?)Assert.Single(received.Data["items"]!.AsArray())![name];
 
+    public Task<ReceivedWebhook> ReceiveAsync() => receiver.WaitForNextWebhookAsync();
+
     /// <summary>Asserts what arrives next, in the form of <see cref="Describe"/>.</summary>
     public async Task<List<ReceivedWebhook>> ExpectAsync(params string[] expected)
     {
         List<ReceivedWebhook> received = [];
         foreach (var description in expected)
         {
-            received.Add(await receiver.WaitForNextWebhookAsync());
+            received.Add(await ReceiveAsync());
             Assert.Equal(description, Describe(received[^1]));
         }
 

@@ -75,7 +75,7 @@ public sealed class EntryWebhookTests(SharedApiFactory api) : IAsyncLifetime
             (await certificates.FindAsync(Guid.Parse(third))).State.Zones.Length == 1
         );
 
-        await PostAsync($"scans/{late.Event}/undo");
+        await PostAsync($"certificates/{third}/scans/{late.Event}/undo");
         await PostAsync($"certificates/{third}/check-in");
 
         var events = await _hook.ExpectAsync("entry_undone apiKey 1", "entry apiKey 1");

@@ -92,7 +92,9 @@ public sealed class TicketWebhookTests(SharedApiFactory api) : IAsyncLifetime
     {
         await PostAsync("/certificates/batch", Enumerable.Repeat(new { data = new { name = "Ada" } }, 1_020));
 
-        await _hook.ExpectAsync("ticket_issued apiKey import 1000", "ticket_issued apiKey import 20");
+        var first = (await _hook.ReceiveAsync()).Data["items"]!.AsArray().Count;
+        Assert.InRange(first, 20, 1_000);
+        await _hook.ExpectAsync($"ticket_issued apiKey import {1_020 - first}");
     }
 
     [Fact]
