@@ -34,8 +34,8 @@ public sealed class TicketMailTests(MailFixture shared) : IClassFixture<MailFixt
     }
 
     [Theory]
-    [InlineData("one", null, "Here is your ticket")]
-    [InlineData("several", null, "Here is your ticket")]
+    [InlineData("one", null, "Voici votre billet")]
+    [InlineData("several", null, "Voici votre billet")]
     [InlineData("one", "Bring boots", "Bring boots")]
     public async Task FirstEmail_OfAnEvent_HasTheSavedTextOrElseTheDefault(string route, string? text, string expected)
     {
