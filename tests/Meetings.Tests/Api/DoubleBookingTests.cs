@@ -14,7 +14,7 @@ public sealed class DoubleBookingTests(MeetingApi api)
         var meeting = await CreateAsync("09:00");
         await CreateAsync("09:00");
         await AddHostAsync(meeting);
-        await PostAsync($"/api/meetings/{meeting["id"]}/reschedule", new { duration = 50 });
+        await PostAsync($"/api/meetings/{meeting["id"]}/reschedule", new { start = meeting["start"], duration = 50 });
 
         var row = Assert.Single(await ListAsync(_host.Replace('é', 'e')))!;
 
@@ -40,7 +40,10 @@ public sealed class DoubleBookingTests(MeetingApi api)
         Assert.Equal((DateTimeOffset)first["start"]!, (DateTimeOffset)clash["start"]!);
         Assert.Equal(2, (await ListAsync(_host)).Count(row => (bool)row!["doubleBooked"]!));
         Assert.False((bool)(await PostAsync(path, new { start = "2099-03-02T09:30:00Z" }))["doubleBooked"]!);
-        var longer = await PostAsync($"/api/meetings/{first["id"]}/reschedule", new { duration = 31 });
+        var longer = await PostAsync(
+            $"/api/meetings/{first["id"]}/reschedule",
+            new { start = first["start"], duration = 31 }
+        );
         Assert.True((bool)longer["doubleBooked"]!);
         await api.PostAsync($"/bbb/sha256/meeting/{first["id"]}/cancel");
         Assert.DoesNotContain(await ListAsync(_host), row => (bool)row!["doubleBooked"]!);
