@@ -66,6 +66,9 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
 
     public string Secret { get; set; } = "";
 
+    /// <summary>A planted fault: the type of the events for which it fetches nothing, or null.</summary>
+    public string? IgnoredType { get; set; }
+
     /// <summary>The portal's copies, by their paths.</summary>
     public ConcurrentDictionary<string, PortalRecord> Records { get; } = new(StringComparer.Ordinal);
 
@@ -160,7 +163,7 @@ internal sealed class CitizenPortal(JsonClient actors) : IAsyncDisposable
     {
         if (_events.TryAdd(received.Id, received))
         {
-            var items = received.Data["items"]!.AsArray();
+            var items = received.Type == IgnoredType ? [] : received.Data["items"]!.AsArray();
             foreach (var path in items.SelectMany(item => ListPaths(received.Type, item!)))
             {
                 Interlocked.Increment(ref _unfetchedCount);

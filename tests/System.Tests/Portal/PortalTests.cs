@@ -1,3 +1,5 @@
+using Xunit.Sdk;
+
 namespace Actors.SystemTests.Portal;
 
 public sealed class PortalTests
@@ -11,6 +13,7 @@ public sealed class PortalTests
         None = 0,
         Outage = 1,
         Kill = 2,
+        OutageAndKill = Outage | Kill,
     }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -20,24 +23,30 @@ public sealed class PortalTests
     public Task Portal_AfterRandomChangesAnOutageAndAKill_HasTheSameRecordsAsActors() =>
         RunAsync(seed: 1, [Fault.None, Fault.Outage, Fault.Kill, Fault.None, Fault.None]);
 
-    [Theory]
-    [InlineData(2)]
-    [InlineData(3)]
-    [InlineData(4)]
-    public Task Portal_AfterFaultsInRandomOrder_HasTheSameRecordsAsActors(int seed)
+    [Fact]
+    public Task Portal_AfterKillsInARow_HasTheSameRecordsAsActors() =>
+        RunAsync(seed: 2, [Fault.None, Fault.Kill, Fault.Kill, Fault.Outage, Fault.None, Fault.None]);
+
+    [Fact]
+    public Task Portal_AfterKillsDuringItsOutages_HasTheSameRecordsAsActors() =>
+        RunAsync(seed: 3, [Fault.OutageAndKill, Fault.None, Fault.None, Fault.OutageAndKill, Fault.None, Fault.None]);
+
+    [Fact]
+    public Task Portal_AfterManyRounds_HasTheSameRecordsAsActors() =>
+        RunAsync(seed: 4, [.. Enumerable.Repeat(Fault.None, 8), Fault.Outage]);
+
+    [Fact]
+    public async Task Comparison_WhenOneTypeOfEventIsLost_Fails()
     {
-        Fault[] rounds =
-        [
-            Fault.None,
-            Fault.None,
-            Fault.None,
-            Fault.Outage,
-            Fault.Kill,
-            Fault.Kill,
-            Fault.Outage | Fault.Kill,
-        ];
-        new Random(seed).Shuffle(rounds);
-        return RunAsync(seed, rounds);
+        await using var town = await PortalTown.StartAsync(seed: 1);
+        await town.SetUpAsync();
+        await town.AssertPortalCatchesUpAsync("the setup");
+        town.Portal.IgnoredType = "meeting.moved";
+        await town.WorkAsync();
+
+        var failure = await Assert.ThrowsAsync<TrueException>(() => town.AssertPortalCatchesUpAsync("one round"));
+
+        Assert.Contains("meeting.moved", failure.Message, StringComparison.Ordinal);
     }
 
     /// <remarks>It compares after every round, because a later event would make up for a missing one.</remarks>
