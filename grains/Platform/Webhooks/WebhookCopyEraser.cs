@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Actors.Privacy;
 
 namespace Actors.Webhooks;
@@ -25,7 +26,19 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue, IEnumerable<WebhookE
         var page = await queue.ReadBodiesAsync(after: 0, PageSize, cancellationToken);
         while (!page.IsEmpty)
         {
-            var positions = page.Where(IsMatch).Select(delivery => delivery.Position).ToList();
+            var positions = new List<long>();
+            foreach (var delivery in page.Where(IsMatch))
+            {
+                if (RemoveItems(delivery, IsMatch) is { } rest)
+                {
+                    await queue.ReplaceBodyAsync(rest, cancellationToken);
+                }
+                else
+                {
+                    positions.Add(delivery.Position);
+                }
+            }
+
             if (positions.Count > 0)
             {
                 await queue.DeleteAsync(positions, cancellationToken);
@@ -39,6 +52,31 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue, IEnumerable<WebhookE
             && ReadProperties(delivery.Body)
                 .SelectMany(property => typePrefixes[property])
                 .Any(prefix => delivery.Type.StartsWith(prefix, StringComparison.Ordinal));
+    }
+
+    /// <summary>Removes the matching items of an event that lists several people, whose events must not be lost.</summary>
+    /// <returns>Null if the whole event must be deleted.</returns>
+    private static WebhookQueue.StoredBody? RemoveItems(
+        WebhookQueue.StoredBody delivery,
+        Func<WebhookQueue.StoredBody, bool> isMatch
+    )
+    {
+        try
+        {
+            var body = JsonNode.Parse(delivery.Body);
+            if (body?["data"]?["items"] is not JsonArray items)
+            {
+                return null;
+            }
+
+            items.RemoveAll(item => isMatch(delivery with { Body = item?.ToJsonString() ?? "" }));
+            var rest = delivery with { Body = body.ToJsonString(WebhookEvent.Json) };
+            return items.Count > 0 && !isMatch(rest) ? rest : null;
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Returns the strings and numbers in a body, at any depth, each with the name of its property.</summary>

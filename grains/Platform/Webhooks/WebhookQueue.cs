@@ -169,6 +169,13 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
             cancellationToken
         );
 
+    internal async Task ReplaceBodyAsync(StoredBody delivery, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE webhook_delivery SET body = @Body WHERE place = @Position",
+            new { delivery.Body, delivery.Position },
+            cancellationToken
+        );
+
     /// <summary>
     /// Deletes deliveries. If a webhook is waiting to retry one of them, it continues with the next one at once.
     /// </summary>

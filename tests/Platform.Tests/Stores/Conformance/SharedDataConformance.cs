@@ -104,6 +104,24 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
+    public async Task EraseWebhooks_OfEventsThatListPeople_KeepsTheOthers()
+    {
+        var hook = await AddWebhookAsync();
+        await Queue.AddAsync(hook.Id, [CreateEvent("ada"), CreateEvent("ada", "lin")], Cancellation);
+
+        await new WebhookCopyEraser(Queue, []).EraseAsync(
+            [new() { Webhooks = [new("print.", "user", "ada")] }],
+            Cancellation
+        );
+
+        var kept = Assert.Single(await Queue.ReadWaitingAsync(hook.Id, 9, Cancellation));
+        Assert.Contains("""{"items":[{"user":"lin"}]}""", kept.Body, StringComparison.Ordinal);
+
+        WebhookEvent CreateEvent(params string[] users) =>
+            WebhookEvent.Create("print.printed", users[^1], Now, new { items = users.Select(user => new { user }) });
+    }
+
+    [Fact]
     public async Task EraseWebhooks_WhileScanEventsAreBeingBuilt_RefusesThemUntilTheyAreBuiltAgain()
     {
         var hooks = Storage.GetService<WebhookStore>();
