@@ -293,9 +293,8 @@ internal sealed class PrinterService(
             ValidFrom: null,
             validTo
         );
-        // Use a random message ID. The message contains the PIN, and any API client that may send notifications can
-        // read a message if it knows the ID.
-        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Alphabet, MessageIdLength));
+        var id = NotificationIds.PrinterPrefix + RandomNumberGenerator.GetString(Alphabet, MessageIdLength);
+        var message = grains.GetMessageGrain(id);
         Task sending = message.SendAsync(
             new([.. job.File.ToByteArray()], content, printer.NotificationUserId, [], Group: null)
         );

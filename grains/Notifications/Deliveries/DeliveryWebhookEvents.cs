@@ -50,7 +50,5 @@ internal static class DeliveryWebhookEvents
         DateTimeOffset now
     ) => Unreached.Create($"{message} {sentAt:O} {users[0].User}", now, new(GetPublishedId(message), users));
 
-    /// <summary>Omits the ID of a push about a meeting, because it could be used to look up a personal join link.</summary>
-    private static string? GetPublishedId(string message) =>
-        message.Length == 40 && message.StartsWith("meeting-", StringComparison.Ordinal) ? null : message;
+    private static string? GetPublishedId(string message) => NotificationIds.IsPrivate(message) ? null : message;
 }

@@ -8,12 +8,29 @@ namespace Actors.Notifications;
 /// </summary>
 public static class NotificationIds
 {
+    /// <summary>Starts the ID of a message with a personal printer's PIN. 32 random characters follow.</summary>
+    public const string PrinterPrefix = "printer-";
+
+    private const string MeetingPrefix = "meeting-";
+    private const int PrivateIdLength = 40;
+
     private static readonly SearchValues<char> s_messageIdCharacters = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
     );
 
     /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
     public static string ForRecipient(string message, string user) => $"{message}.{TextHash.ToHex(user, bytes: 8)}";
+
+    /// <summary>
+    /// Returns whether a message has a PIN or a personal link. Its ID must stay unknown, because any program that may
+    /// send notifications can read a message by its ID.
+    /// </summary>
+    public static bool IsPrivate(string message) =>
+        message.Length == PrivateIdLength
+        && (
+            message.StartsWith(MeetingPrefix, StringComparison.Ordinal)
+            || message.StartsWith(PrinterPrefix, StringComparison.Ordinal)
+        );
 
     public static string GetMessageId(string notification) => notification.Split('.')[0];
 
