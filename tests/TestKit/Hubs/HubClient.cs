@@ -20,6 +20,7 @@ public sealed class HubClient : IAsyncDisposable
         "Configuration",
         "Conflict",
         "Counters",
+        "Devices",
         "Events",
         "Job",
         "Missed",
