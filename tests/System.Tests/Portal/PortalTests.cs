@@ -36,6 +36,18 @@ public sealed class PortalTests
         RunAsync(seed: 4, [.. Enumerable.Repeat(Fault.None, 8), Fault.Outage]);
 
     [Fact]
+    public async Task Portal_AfterAKillAmidReplacements_HearsOfEachSuccessor()
+    {
+        await using var town = await PortalTown.StartAsync(seed: 1);
+        await town.SetUpAsync();
+        await town.AssertPortalCatchesUpAsync("the setup");
+
+        await town.ReplaceCardsUntilKilledAsync();
+
+        await town.AssertPortalCatchesUpAsync("the replacements");
+    }
+
+    [Fact]
     public async Task Comparison_WhenOneTypeOfEventIsLost_Fails()
     {
         await using var town = await PortalTown.StartAsync(seed: 1);

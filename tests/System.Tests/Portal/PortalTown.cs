@@ -5,9 +5,6 @@ namespace Actors.SystemTests.Portal;
 /// <summary>A process of Actors, three clerks who work in it at the same time, and a portal that listens.</summary>
 internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] settings, int seed) : IAsyncDisposable
 {
-    /// <summary>How long background work, such as an erasure, may keep the portal behind without any event.</summary>
-    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(20);
-
     private readonly Random _random = new(seed);
     private readonly JsonClient _staff = new(api.BaseAddress, ApiProcess.AdminToken);
 
@@ -16,6 +13,9 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
 
     private List<PortalRecord> _records = [];
     private string _webhook = "";
+
+    /// <summary>How long background work, such as an erasure, may keep the portal behind without any event.</summary>
+    private TimeSpan _settleTimeout = TimeSpan.FromSeconds(20);
 
     public CitizenPortal Portal { get; private set; } = null!;
 
@@ -60,30 +60,31 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
     public Task WorkAsync() => Task.WhenAll(Clerks.Select(clerk => clerk.WorkAsync(_records)));
 
     /// <summary>Kills the process while the clerks' requests are under way, and starts it again.</summary>
-    public async Task WorkUntilKilledAsync()
+    public Task WorkUntilKilledAsync()
     {
         var fatalTask = Clerks.Sum(clerk => clerk.BegunCount) + _random.Next(10, 45);
-        var work = Task.WhenAll(Clerks.Select(WorkUntilUnansweredAsync));
-        await Poll.UntilAsync(
-            () => Task.FromResult(work.IsCompleted || Clerks.Sum(clerk => clerk.BegunCount) >= fatalTask),
-            () => "the clerks have reached the task at which the process dies",
-            maxPause: TimeSpan.FromMilliseconds(5),
-            Cancellation
+        return KillDuringAsync(Clerks.Select(clerk => clerk.WorkAsync(_records)), () =>
+            Clerks.Sum(clerk => clerk.BegunCount) >= fatalTask
         );
-        await api.KillAsync();
-        await work;
-        await api.RestartAsync(Cancellation, settings);
-        await _staff.WaitUntilAvailableAsync(_webhook);
+    }
 
-        async Task WorkUntilUnansweredAsync(Clerk clerk)
+    /// <summary>Replaces all cards again and again, so that a kill finds some between their two writes.</summary>
+    public Task ReplaceCardsUntilKilledAsync()
+    {
+        var tickets = PortalRecord.GetTicketsPath("pool");
+        var cards = _records.FindAll(record => record.Path.StartsWith(tickets, StringComparison.Ordinal));
+        var replacedCount = 0;
+        return KillDuringAsync(cards.Select(ReplaceForeverAsync), () => replacedCount >= cards.Count);
+
+        async Task ReplaceForeverAsync(PortalRecord card, int index)
         {
-            try
+            // Requests that start together would share their writes.
+            await Task.Delay(TimeSpan.FromMilliseconds(20 * index), TimeProvider.System, Cancellation);
+            var id = card.Id;
+            while (true)
             {
-                await clerk.WorkAsync(_records);
-            }
-            catch (HttpRequestException error) when (error.StatusCode is null)
-            {
-                // The clerk does not repeat the request, so its event must depend on nothing but its own commit.
+                id = (string)(await _staff.PostAsync($"{tickets}/{id}/replace"))["id"]!;
+                Interlocked.Increment(ref replacedCount);
             }
         }
     }
@@ -94,7 +95,7 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
         await Poll.UntilAsync(IsDeliveredAsync, Cancellation);
         var start = TimeProvider.System.GetTimestamp();
         var differences = await CompareAsync();
-        while (differences.Count > 0 && TimeProvider.System.GetElapsedTime(start) < s_settleTimeout)
+        while (differences.Count > 0 && TimeProvider.System.GetElapsedTime(start) < _settleTimeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, Cancellation);
             await Poll.UntilAsync(IsDeliveredAsync, Cancellation);
@@ -114,6 +115,36 @@ internal sealed class PortalTown(BbbDouble bbb, ApiProcess api, string[] setting
         _staff.Dispose();
         await api.DisposeAsync();
         await bbb.DisposeAsync();
+    }
+
+    private async Task KillDuringAsync(IEnumerable<Task> jobs, Func<bool> isDue)
+    {
+        var work = Task.WhenAll(jobs.Select(RunUntilUnansweredAsync));
+        await Poll.UntilAsync(
+            () => Task.FromResult(work.IsCompleted || isDue()),
+            () => "the work has reached the point at which the process dies",
+            maxPause: TimeSpan.FromMilliseconds(5),
+            Cancellation
+        );
+        await api.KillAsync();
+        await work;
+        await api.RestartAsync(Cancellation, settings);
+        await _staff.WaitUntilAvailableAsync(_webhook);
+
+        // Interrupted work, such as a replacement, is reported when its reminder has finished it, within a minute.
+        _settleTimeout = Poll.Timeout;
+
+        static async Task RunUntilUnansweredAsync(Task job)
+        {
+            try
+            {
+                await job;
+            }
+            catch (HttpRequestException error) when (error.StatusCode is null)
+            {
+                // Staff do not repeat the request, so its event must not depend on that.
+            }
+        }
     }
 
     private async Task<bool> IsDeliveredAsync()
