@@ -3,7 +3,7 @@ namespace Actors.Notifications;
 /// <summary>Recipients of a message who got it on none of their devices, and have not read it.</summary>
 /// <param name="Message">
 /// The message's ID, which is the <c>id</c> of the request if that had one. Null for a push that Actors wrote about a
-/// meeting.
+/// meeting or a print.
 /// </param>
 /// <param name="Items">Up to 1,000 recipients. A message can have several events, but each user is in only one.</param>
 public sealed record UnreachedUsers(string? Message, IReadOnlyList<UnreachedUser> Items);
