@@ -41,10 +41,15 @@ public sealed class PortalTests
         await using var town = await PortalTown.StartAsync(seed: 1);
         await town.SetUpAsync();
         await town.AssertPortalCatchesUpAsync("the setup");
+        var ticketCount = CountValidTickets();
 
         await town.ReplaceCardsUntilKilledAsync();
 
-        await town.AssertPortalCatchesUpAsync("the replacements");
+        await town.AssertPortalCatchesUpAsync("the kill");
+        await Poll.UntilAsync(() => CountValidTickets() == ticketCount, Cancellation);
+        await town.AssertPortalCatchesUpAsync("the interrupted replacements");
+
+        int CountValidTickets() => town.Portal.Records.Values.Count(record => record.Json["pass"] is not null);
     }
 
     [Fact]
