@@ -34,6 +34,7 @@ public sealed class PlaceCheckConsoleTests(ConsoleHost host)
         await using var page = await OpenAsync(await IssueAsync("Ada", await AddSessionsAsync()));
 
         await page.ClickAsync("Replace ticket");
+        await WaitForCountAsync(page);
         Assert.False(page.ShowsText(Full));
         await page.SubmitAsync();
 
@@ -48,6 +49,7 @@ public sealed class PlaceCheckConsoleTests(ConsoleHost host)
         await RevokeAsync(ada);
         await using var page = await OpenAsync(ada);
         await page.ClickAsync("Replace ticket");
+        await WaitForCountAsync(page);
 
         await IssueAsync("Bob", sessionId);
         await page.SubmitExpectingErrorAsync("not enough free places");
@@ -105,6 +107,9 @@ public sealed class PlaceCheckConsoleTests(ConsoleHost host)
         await page.WaitUntilAsync(() => page.ShowsText("This event is full."));
         page.ShouldShow("2 taken or held out of 1");
     }
+
+    private static Task WaitForCountAsync(ConsolePage page) =>
+        page.WaitUntilAsync(() => page.GetTexts(".place-check[aria-busy]").Length == 0);
 
     private async Task RevokeAsync(Guid id)
     {
