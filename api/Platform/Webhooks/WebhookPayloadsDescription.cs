@@ -1,4 +1,5 @@
 using System.Net.Mime;
+using System.Reflection;
 using Actors.Webhooks;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
@@ -30,10 +31,41 @@ internal sealed class WebhookPayloadsDescription(IEnumerable<WebhookEventType> t
         foreach (var type in types)
         {
             var data = await context.GetOrCreateSchemaAsync(type.DataType, cancellationToken: cancellationToken);
+            AllowNulls(type.DataType, data);
             document.Webhooks[type.Name] = new OpenApiPathItem
             {
                 Operations = new() { [HttpMethod.Post] = Describe(type, data) },
             };
+        }
+    }
+
+    /// <summary>
+    /// ASP.NET Core leaves null out of the schema of an enum or an object, and adds it where a route refers to that schema.
+    /// </summary>
+    private static void AllowNulls(Type type, IOpenApiSchema schema)
+    {
+        if (schema.Items is { } items)
+        {
+            AllowNulls(type.GetElementType() ?? type.GenericTypeArguments[0], items);
+        }
+
+        foreach (var property in type.GetProperties())
+        {
+            var name = JsonNamingPolicy.CamelCase.ConvertName(property.Name);
+            if (schema.Properties is not { } members || !members.TryGetValue(name, out var member))
+            {
+                continue;
+            }
+
+            AllowNulls(property.PropertyType, member);
+            var isNullable = new NullabilityInfoContext().Create(property).ReadState is NullabilityState.Nullable;
+            if (isNullable && (member.Enum is [_, ..] || member.Type?.HasFlag(JsonSchemaType.Null) is not true))
+            {
+                members[name] = new OpenApiSchema
+                {
+                    AnyOf = [new OpenApiSchema { Type = JsonSchemaType.Null }, member],
+                };
+            }
         }
     }
 

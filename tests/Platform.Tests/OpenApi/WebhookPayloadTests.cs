@@ -21,10 +21,31 @@ public sealed class WebhookPayloadTests
         Assert.DoesNotContain("\"$ref\":\"#/properties", described.ToJsonString(), StringComparison.Ordinal);
         Assert.NotNull(GetData("meeting.moved")["items"]!["items"]!["properties"]!["idempotentId"]);
         Assert.Contains("apiKey", GetData("permit.issued")["actor"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.True(IsValid(via: null));
+        Assert.True(IsValid(via: "import"));
+        Assert.False(IsValid(via: "teleport"));
 
-        JsonNode GetData(string type) =>
-            described[type]!["post"]!["requestBody"]!["content"]!["application/json"]!["schema"]!["properties"]![
-                "data"
-            ]!["properties"]!;
+        JsonNode GetBody(string type) =>
+            described[type]!["post"]!["requestBody"]!["content"]!["application/json"]!["schema"]!;
+
+        JsonNode GetData(string type) => GetBody(type)["properties"]!["data"]!["properties"]!;
+
+        bool IsValid(string? via)
+        {
+            var item = new
+            {
+                publicId = Guid.NewGuid(),
+                slug = "visio",
+                idempotentId = "form-1",
+            };
+            var data = new
+            {
+                actor = ActorKind.ApiKey,
+                via,
+                items = new[] { item },
+            };
+            var body = WebhookEvent.Create("meeting.moved", "1", DateTimeOffset.UnixEpoch, data).Body;
+            return new ApiDocument(document).FindMismatch(GetBody("meeting.moved"), JsonElement.Parse(body)) is null;
+        }
     }
 }
