@@ -95,7 +95,10 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         await Queue.RecordAttemptsAsync(hook.Id, [new(events[0].Id, At: 0, "500")], Cancellation);
         await hooks.SaveRetryStateAsync(hook with { Failures = 9, RetryAt = Now.AddHours(6) }, Cancellation);
 
-        await new WebhookCopyEraser(Queue, []).EraseAsync([new() { Webhooks = [new("print.", "id", "7")] }], Cancellation);
+        await new WebhookCopyEraser(Queue, []).EraseAsync(
+            [new() { Webhooks = [new("print.", "id", "7")] }],
+            Cancellation
+        );
 
         Assert.False(await Queue.IsReadyAsync(hook.Id, events[0].Id, Cancellation));
         Assert.True(await Queue.IsReadyAsync(hook.Id, events[1].Id, Cancellation));
