@@ -6,7 +6,6 @@ namespace Actors.Api.Notifications;
 internal static class NotificationListEndpoints
 {
     private const int MaxCursorLength = 200;
-    private const int MaxUnreadIds = 100;
 
     public static void MapNotificationList(this IEndpointRouteBuilder app)
     {
@@ -16,11 +15,11 @@ internal static class NotificationListEndpoints
             .WithName("listNotifications")
             .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.");
         notifications
-            .MapGet("unread", GetUnreadAsync)
+            .MapGet("unread", ListUnreadAsync)
             .AllowDeviceToken()
-            .WithName("getUnreadNotifications")
+            .WithName("listUnreadNotificationIds")
             .WithSummary(
-                "Returns the IDs of the newest 100 unread notifications, so that a device can close the others."
+                "Lists the IDs of the unread notifications, newest first, so that a device can close the others."
             );
         notifications
             .MapGet("{id}/deliveries", ListDeliveriesAsync)
@@ -85,12 +84,15 @@ internal static class NotificationListEndpoints
         );
     }
 
-    private static async Task<UnreadNotifications> GetUnreadAsync(HttpContext http, IGrainFactory grains)
+    private static async Task<FeedPage<string>> ListUnreadAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        string? cursor = null,
+        int limit = 100
+    )
     {
-        var page = await grains
-            .GetCurrentUserGrain(http)
-            .ListNotificationsAsync(new ListNotifications(IsNew: true, Before: null, MaxUnreadIds));
-        return new UnreadNotifications([.. page.Items.Select(notification => notification.Id)]);
+        var page = await ListAsync(http, grains, cursor, @new: true, limit);
+        return new([.. page.Items.Select(notification => notification.Id)], page.Cursor);
     }
 
     private static async Task<ListPage<PushDeliveryResponse>> ListDeliveriesAsync(
@@ -182,7 +184,3 @@ internal static class NotificationListEndpoints
 /// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
 /// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
 internal sealed record NotificationList(IReadOnlyList<NotificationResponse> Items, int Unread, string? Cursor);
-
-/// <summary>The notifications that the user's devices should still display.</summary>
-/// <param name="Ids">The notification IDs, newest first.</param>
-internal sealed record UnreadNotifications(IReadOnlyList<string> Ids);

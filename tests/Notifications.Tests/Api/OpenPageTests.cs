@@ -38,7 +38,7 @@ public sealed class OpenPageTests(PushApi api) : IClassFixture<PushApi>
         Assert.Equal(kept, (string?)Assert.Single(list["items"]!.AsArray())!["id"]);
         Assert.Equal(1, (int)list["unread"]!);
         var unread = await api.GetJsonAsync(worker, "/push/notifications/unread");
-        Assert.Equal(kept, (string?)Assert.Single(unread["ids"]!.AsArray()));
+        Assert.Equal(kept, (string?)Assert.Single(unread["items"]!.AsArray()));
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class OpenPageTests(PushApi api) : IClassFixture<PushApi>
         Assert.Equal((1, 0), ((int)progress["counts"]!["read"]!, (int)progress["counts"]!["expired"]!));
         var report = await api.GetJsonAsync(api.PortalClient, $"/api/push/messages/{progress["reference"]}");
         Assert.Equal(0, (int)report["undelivered"]!);
-        Assert.Empty((await api.GetJsonAsync(page, "/push/notifications/unread"))["ids"]!.AsArray());
+        Assert.Empty((await api.GetJsonAsync(page, "/push/notifications/unread"))["items"]!.AsArray());
     }
 
     /// <summary>Starts a push service that keeps every delivery waiting.</summary>

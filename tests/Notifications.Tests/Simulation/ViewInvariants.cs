@@ -389,7 +389,7 @@ internal sealed class ViewInvariants(TownWorld world)
             $"{user}",
             ("the list", items.Count(item => !item.Flag("acked"))),
             ("the count", inbox.Number("unread")),
-            ("the devices", (await page.GetJsonAsync("/push/notifications/unread"))["ids"]!.AsArray().Count),
+            ("the devices", (await page.GetJsonAsync("/push/notifications/unread"))["items"]!.AsArray().Count),
             ("the filter", (await page.ListAsync("/push/notifications?limit=100&new=true")).Count)
         );
 

@@ -177,7 +177,7 @@ async function fetchUnreadIds(): Promise<readonly string[] | null> {
       headers: { Authorization: `Bearer ${device.token}` },
       signal: AbortSignal.timeout(requestTimeoutMs),
     });
-    return response.ok ? ((await response.json()) as { ids: string[] }).ids : null;
+    return response.ok ? ((await response.json()) as { items: string[] }).items : null;
   } catch {
     return null;
   }

@@ -16,7 +16,7 @@ const listeners = new Map<string, Listener>();
 const tray = new Map<string, unknown>();
 let answerUnread: () => Promise<Response>;
 
-const setUnread = (...ids: string[]) => (answerUnread = () => Promise.resolve(Response.json({ ids })));
+const setUnread = (...ids: string[]) => (answerUnread = () => Promise.resolve(Response.json({ items: ids })));
 
 function receive(id: string): Promise<void> {
   return new Promise((resolve) => {
@@ -62,7 +62,7 @@ test('a burst of pushes that were all read leaves one notification visible', asy
 
 test.each([
   ['no answer', () => Promise.reject(new TypeError('no network'))],
-  ['an error', () => Promise.resolve(Response.json({ ids: [] }, { status: 503 }))],
+  ['an error', () => Promise.resolve(Response.json({ items: [] }, { status: 503 }))],
   ['a captive portal', () => Promise.resolve(new Response('<html>'))],
 ])('%s from the API closes nothing', async (_, answer) => {
   answerUnread = answer;
