@@ -40,6 +40,9 @@ public enum AdvisoryLock
     /// <summary>The changes to prints that are in the totals.</summary>
     PrintTotals = 660,
 
+    /// <summary>The sweep for unreached users, whose runs would lock the same rows in different orders.</summary>
+    UnreachedUsers = 740,
+
     /// <summary>The staff accounts and their passkeys.</summary>
     StaffAccounts = 3600,
 }

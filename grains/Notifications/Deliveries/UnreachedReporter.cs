@@ -57,11 +57,11 @@ internal sealed class UnreachedReporter(Tables tables, TimeProvider time)
     {
         await foreach (var page in ReadFinishedAsync($"NOT ({s_isUnreachedSql})", cancellationToken))
         {
-            await tables.WriteAsync(
+            var clear = new SqlStatement(
                 $"UPDATE notification SET awaits_outcome = false WHERE {IsListedSql}",
-                new { keys = ToKeys(page) },
-                cancellationToken
+                new { keys = ToKeys(page) }
             );
+            await tables.WriteAsync([tables.Lock(AdvisoryLock.UnreachedUsers), clear], cancellationToken);
         }
 
         await foreach (var page in ReadFinishedAsync(s_isUnreachedSql, cancellationToken))
@@ -125,7 +125,12 @@ internal sealed class UnreachedReporter(Tables tables, TimeProvider time)
         );
         await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName, DeliveryStore.SignalName],
-            [lockRows, WebhookOutbox.Queue(tables, events, isUnchanged), clear],
+            [
+                tables.Lock(AdvisoryLock.UnreachedUsers),
+                lockRows,
+                WebhookOutbox.Queue(tables, events, isUnchanged),
+                clear,
+            ],
             cancellationToken
         );
     }
