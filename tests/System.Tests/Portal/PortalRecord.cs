@@ -23,6 +23,8 @@ internal sealed record PortalRecord(string Path, JsonNode Json)
             var json = (await client.GetAsync(path)).AsObject();
             if (path.StartsWith(Meetings, StringComparison.Ordinal))
             {
+                // This is settled in the background, and the event meeting.outcome then carries it.
+                json.Remove("outcome");
                 json["links"] = await client.GetAsync($"{Meetings}/{json["id"]}/links");
             }
             else if (path.StartsWith(Permits, StringComparison.Ordinal))
