@@ -37,8 +37,8 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("Join as host");
         await Expect(desk.DetailValue("Status")).ToContainTextAsync("In progress");
         await browser.GetStringAsync(link, Cancellation);
-        await Expect(desk.MainContent.Locator(".rows strong")).ToHaveTextAsync(["admin", "Marie Dupont"]);
-        await Expect(desk.MainContent.Locator(".rows small")).ToHaveTextAsync(["Host", "Guest"]);
+        await Expect(desk.MainContent.Locator(".rows:not(.history) strong")).ToHaveTextAsync(["admin", "Marie Dupont"]);
+        await Expect(desk.MainContent.Locator(".rows:not(.history) small")).ToHaveTextAsync(["Host", "Guest"]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-meeting");
         await desk.ClickAsync("All meetings");
         await desk.ClickAsync("In progress");
