@@ -10,7 +10,10 @@ namespace Actors.Notifications;
 /// </remarks>
 internal sealed class UnreachedReporter(Tables tables, TimeProvider time)
 {
-    /// <summary>Notifications get the flag only if this holds, so that they cost no second write otherwise.</summary>
+    /// <summary>
+    /// Tests whether a webhook subscribes to the event. If none does, <c>awaits_outcome</c> is not set, which saves the
+    /// write that clears it.
+    /// </summary>
     public static readonly string IsSubscribedSql =
         $"EXISTS (SELECT 1 FROM webhook WHERE events LIKE '%{DeliveryWebhookEvents.Unreached.Name}%')";
 

@@ -42,7 +42,7 @@ public sealed record ChangeEventType<TItem>(string Name, LocalizableText Label) 
 }
 
 /// <summary>The records that have changed in the same way.</summary>
-/// <param name="Actor">The role of whoever made the change.</param>
+/// <param name="Actor">The kind of actor that made the change, such as a staff member or an API key.</param>
 /// <param name="Via">The operation of which the change was a part, or null.</param>
 /// <param name="Items">The IDs of up to 1,000 records.</param>
 public sealed record RecordChanges<TItem>(ActorKind Actor, ParentOperation? Via, IReadOnlyList<TItem> Items);

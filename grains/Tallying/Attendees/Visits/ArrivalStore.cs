@@ -39,7 +39,8 @@ public sealed class ArrivalStore(Tables tables, TotalReader gaps)
     public Task<DateOnly?> FindTotalsCompleteFromAsync(string campaign, CancellationToken cancellationToken) =>
         gaps.FindCompleteFromAsync(TallyTotals.GetTotalsGap(campaign), cancellationToken);
 
-    /// <summary>Returns the arrivals of a period in pages, in the order of their days. Some are repeated.</summary>
+    /// <summary>Returns the arrivals of a period in pages, ordered by day.</summary>
+    /// <remarks>A page starts again at the last ticket of the previous page, so callers must ignore duplicates.</remarks>
     internal async IAsyncEnumerable<IReadOnlyList<Arrival>> ReadAsync(
         string campaign,
         DayRange days,

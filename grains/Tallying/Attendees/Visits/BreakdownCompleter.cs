@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Restores the counts of the days whose check-ins retention has deleted, from their stored visitors.</summary>
+/// <summary>Fills in the counts of days with expired check-ins, using the visitor counts stored for those days.</summary>
 public sealed class BreakdownCompleter(ArrivalStore arrivals, VisitorReader visitors)
 {
     public async Task<IReadOnlyList<AttendanceCount>> CompleteAsync(

@@ -1,7 +1,9 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>Counts the indexed entries and the ticks, and marks the days of which entries have been deleted.</summary>
-/// <remarks>Entries that are not indexed yet are counted when they are. Retention and reports wait for that.</remarks>
+/// <remarks>
+/// The attendee index counts the remaining entries when it catches up. Retention and reports wait until it has.
+/// </remarks>
 internal static class VisitTotalsRebuild
 {
     private const int PageSize = 5_000;

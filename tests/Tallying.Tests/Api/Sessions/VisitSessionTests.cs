@@ -228,7 +228,7 @@ public sealed class VisitSessionTests(SettlingApi api) : IClassFixture<SettlingA
     private async Task<List<int>> AskEveryViewAsync()
     {
         var stays = await _campaign.StaffClient.GetStringAsync(GetUrl("/stays.csv"), Cancellation);
-        // The export has brought the index up to date.
+        // The export above waited for the attendee index, so the store can be read directly.
         var rules = await api.Services.GetRequiredService<EntryRulesLookup>().GetCurrentAsync(_campaign.Slug);
         var report = await api
             .Services.GetRequiredService<SessionAttendanceStore>()
