@@ -15,7 +15,7 @@ public sealed class FigureObserver(
 )
 {
     /// <summary>A dimension whose level is 1 while the others are known. It tells an observed zero from none.</summary>
-    private const string Observed = "*";
+    internal const string Observed = "*";
 
     private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
 
@@ -52,7 +52,7 @@ public sealed class FigureObserver(
             {
                 values[day] = await CountAsync(measure, cancellationToken);
             }
-            else if (levels.Exists(level => level.Dimension is Observed))
+            else if (levels.Exists(level => level is { Dimension: Observed, Amount: > 0 }))
             {
                 values[day] = ToAmounts(levels.Where(level => level.Dimension is not Observed));
             }

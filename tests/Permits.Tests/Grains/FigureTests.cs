@@ -199,11 +199,10 @@ public sealed class FigureTests
     public async Task OpenAlerts_OfADayWithoutTheSource_StayUnknown()
     {
         await using var world = await StartWithReportAsync();
-        var observer = world.Cluster.Services.GetRequiredService<FigureObserver>();
-        await observer.RecordAsync(Cancellation);
+        await world.AdvanceUntilAsync(() => IsObservedAsync(world, new(2026, 1, 5)));
         world.DossierSource.OnSync = _ => throw new DossierSourceException("Kinto is down.");
         world.Advance(TimeSpan.FromDays(2));
-        await observer.RecordAsync(Cancellation);
+        await world.AdvanceUntilAsync(async () => !await IsObservedAsync(world, new(2026, 1, 7)));
 
         world.Advance(TimeSpan.FromDays(1));
         world.DossierSource.OnSync = _ => Task.FromResult(0L);
@@ -211,6 +210,20 @@ public sealed class FigureTests
 
         Assert.Equal(0, (await BuildAsync(world, "2026-01-05..2026-01-05")).Current.OpenAlerts);
         Assert.Null((await BuildAsync(world, "2026-01-07..2026-01-07")).Current.OpenAlerts);
+    }
+
+    [Fact]
+    public async Task OpenAlerts_WhenTwoLeadersRecordedTheSameGap_StayUnknown()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var figures = world.Cluster.Services.GetRequiredService<FigureStore>();
+        var observed = new DayTotal(PermitMeasures.OpenAlerts, new(2025, 12, 1), FigureObserver.Observed, 1);
+        await figures.AddAsync([observed], Cancellation);
+
+        await figures.AddAsync([observed with { Day = new(2025, 12, 2), Amount = -2 }], Cancellation);
+
+        Assert.Equal(0, (await BuildAsync(world, "2025-12-01..2025-12-01")).Current.OpenAlerts);
+        Assert.Null((await BuildAsync(world, "2025-12-02..2025-12-02")).Current.OpenAlerts);
     }
 
     [Fact]
@@ -260,6 +273,14 @@ public sealed class FigureTests
             .WithState("closed", acceptedAt);
         dossier.Json["metadata"]!["group"]!["id"] = department;
         return world.SaveDossierAsync(dossier);
+    }
+
+    /// <remarks>Only the scheduler records. A test that did so too would race with it.</remarks>
+    private static async Task<bool> IsObservedAsync(PermitWorld world, DateOnly day)
+    {
+        var figures = world.Cluster.Services.GetRequiredService<FigureStore>();
+        var levels = await figures.ReadLevelsAsync(PermitMeasures.OpenAlerts, [day], Cancellation);
+        return levels[day].Exists(level => level.Dimension is FigureObserver.Observed);
     }
 
     private static Task<Overview> BuildAsync(PermitWorld world, string period) =>
