@@ -19,6 +19,7 @@ public sealed class HolderMailComposer(OrganisationProvider organisation, WorkCa
         var language = organisation.Current.ChooseLanguage(permit.Locale);
         var mail = Greet(permit, language)
             .AddText(language.L("The sheet of your permit {number} is attached.", Describe(permit)))
+            .AddText(ExplainCheck(permit, language))
             .AddText(language.L("Anyone who has this sheet can check your permit online, so keep it safe."))
             .AddRemark(language.L("Only the online check shows whether the permit is valid today."))
             .Build(id, MailAddresses.Parse(address), language.L("The sheet of your permit"));
@@ -41,6 +42,11 @@ public sealed class HolderMailComposer(OrganisationProvider organisation, WorkCa
             .AddText(language.L("If you have any questions, please contact us."))
             .Build(id, MailAddresses.Parse(address), language.L("Your permit has been withdrawn"));
     }
+
+    private static string ExplainCheck(Dossier permit, Language language) =>
+        permit is { BirthDate: not null, NeedsCheckCode: false }
+            ? language.L("The online check asks for the permit number and your date of birth.")
+            : language.L("The online check asks for the permit number and the check code on this sheet.");
 
     private static string Describe(Dossier permit) =>
         ManualPermits.ToEntry(permit).Purpose is { } purpose ? $"{permit.Number} ({purpose})" : $"{permit.Number}";

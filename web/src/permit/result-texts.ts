@@ -148,6 +148,9 @@ const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
   details: [],
   nextSteps: [
     L('Check the details on the document, and correct them below.'),
+    ...(isCheckCode(born)
+      ? []
+      : [L('If the permit’s sheet has a check code, enter that code instead of the date of birth.')]),
     L(
       'If they are correct, the permit has expired, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
     ),
