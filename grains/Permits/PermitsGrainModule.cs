@@ -96,6 +96,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<PermitRegister>()
             .AddSingleton<OfficeDetailStore>()
             .AddSingleton<PublicDetails>()
+            .AddSingleton<PermitKindStore>()
             .AddSingleton<PermitNumbers>()
             .AddSingleton(PermitNumbers.KeySetting)
             .AddSingleton<RetiredPermits>()

@@ -178,6 +178,10 @@ public sealed record Dossier
     [Id(30)]
     public PermitDetails? Details { get; init; }
 
+    /// <summary>The ID of the kind of a permit that staff have entered, or null.</summary>
+    [Id(31)]
+    public string? Kind { get; init; }
+
     /// <summary>The secret that the public check accepts for a permit without a usable birth date, or null.</summary>
     [Id(27)]
     public string? CheckCode { get; init; }

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>The values of a permit that staff enter or import.</summary>
 /// <param name="FirstName">The holder's first name, or an empty string.</param>
 /// <param name="Starts">The first valid day.</param>
-/// <param name="Ends">The last valid day.</param>
+/// <param name="Ends">The last valid day, or <see cref="PermitTerm.NoEnd"/>.</param>
 /// <param name="Purpose">What the permit allows, or null. The public check shows it.</param>
 /// <param name="Siret">The employer's SIRET, or null. The public check shows it.</param>
 /// <param name="Reference">The office's own identifier, or null. The check never shows it.</param>
@@ -30,4 +30,8 @@ public sealed record PermitEntry(
     /// <summary>The values of the office's own details, or null.</summary>
     [Id(30)]
     public PermitDetails? Details { get; init; }
+
+    /// <summary>The ID of the permit's kind, or null.</summary>
+    [Id(31)]
+    public string? Kind { get; init; }
 }

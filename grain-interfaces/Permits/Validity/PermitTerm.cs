@@ -6,6 +6,13 @@ namespace Actors.Permits;
 [GenerateSerializer, Immutable, Alias("actors.permits.term")]
 public sealed record PermitTerm(DateOnly Starts, DateOnly Ends)
 {
+    /// <summary>The last day of a term that runs until its permit is withdrawn.</summary>
+    /// <remarks>As a date after all others, it needs no rule of its own in comparisons. It is never shown.</remarks>
+    public static DateOnly NoEnd { get; } = new(9999, 1, 1);
+
+    /// <summary>Returns a last day as it is shown: null if there is none.</summary>
+    public static DateOnly? HideNoEnd(DateOnly? ends) => ends == NoEnd ? null : ends;
+
     public bool Covers(DateOnly day) => Starts <= day && day <= Ends;
 
     public bool Overlaps(PermitTerm other) => Starts <= other.Ends && other.Starts <= Ends;

@@ -15,12 +15,12 @@ public sealed class DossierStore(Tables tables, Totals totals)
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, origin, record, "
         + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers, name_key, "
-        + "replaced_sheets";
+        + "replaced_sheets, kind";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
         + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers, @nameKey, "
-        + "@ReplacedSheets";
+        + "@ReplacedSheets, @Kind";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -168,6 +168,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
                 record.ReceivedAt,
                 ProcessedAt = record.ProcessedAt ?? record.EstimatedProcessedAt,
                 record.Origin,
+                record.Kind,
                 starts = record.Starts?.DayNumber,
                 ends = record.Ends?.DayNumber,
                 nationality = Truncate(record.Nationality),

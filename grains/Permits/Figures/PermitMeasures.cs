@@ -10,6 +10,9 @@ public static class PermitMeasures
     /// <summary>The kind under which the totals keep the departments' names.</summary>
     public const string Departments = "departments";
 
+    /// <summary>What the totals keep the names of the kinds of permit under.</summary>
+    public const string Kinds = "kinds";
+
     public const string Submitted = "permits.submitted";
     public const string Accepted = "permits.accepted";
     public const string Refused = "permits.refused";

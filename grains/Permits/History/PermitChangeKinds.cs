@@ -50,6 +50,7 @@ public static class PermitChangeKinds
                 ["locale"] = Translatable("Preferred language"),
                 ["purpose"] = Translatable("Purpose of the permit"),
                 ["fields"] = Translatable("Other fields of the form"),
+                ["kind"] = Translatable("Kind of permit"),
                 ["siret"] = Translatable("SIRET number"),
                 ["reference"] = Translatable("Internal reference"),
                 ["details"] = Translatable("Extra details"),

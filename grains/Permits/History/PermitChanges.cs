@@ -130,6 +130,7 @@ internal static class PermitChanges
             ("email", old.Email == next.Email),
             ("locale", old.Locale == next.Locale),
             (ManualPermits.IsKey(next.Key) ? "purpose" : "fields", old.Fields.ToHashSet().SetEquals(next.Fields)),
+            ("kind", old.Kind == next.Kind),
             ("siret", old.Siret == next.Siret),
             ("reference", old.Reference == next.Reference),
             ("details", old.Details == next.Details),

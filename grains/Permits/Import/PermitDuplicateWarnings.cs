@@ -46,7 +46,7 @@ internal static class PermitDuplicateWarnings
     {
         var duplicate = related
             .List(permit.Entry)
-            .Where(other => other != permit)
+            .Where(other => other != permit && PermitKinds.AreCompatible(other.Entry, permit.Entry))
             .FirstOrDefault(other => other.IsWithdrawn ? permit.NewOnLine is not null : other.Overlaps(permit.Entry));
         return duplicate switch
         {

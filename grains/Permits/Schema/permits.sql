@@ -17,6 +17,7 @@
 -- name_key: the applicant's normalised surname and first name, and the number. NULL for a permit that staff entered.
 -- replaced_sheets: how often staff have replaced a lost sheet. A restore compares it, so that the lost sheet stays
 -- invalid.
+-- kind: the ID of an entered permit's kind, or NULL.
 CREATE TABLE permit_case (
   key             $key$    NOT NULL PRIMARY KEY,
   version         bigint   NOT NULL,
@@ -44,7 +45,8 @@ CREATE TABLE permit_case (
   reference_key   $key$,
   transfers       integer  NOT NULL DEFAULT 0,
   name_key        $key$,
-  replaced_sheets integer  NOT NULL DEFAULT 0
+  replaced_sheets integer  NOT NULL DEFAULT 0,
+  kind            $key$
 );
 
 CREATE INDEX permit_case_look ON permit_case (next_look, key) WHERE next_look IS NOT NULL;
@@ -63,6 +65,7 @@ CREATE INDEX permit_case_list ON permit_case (saved_at, key, search_text, withdr
   WHERE search_text IS NOT NULL;
 CREATE INDEX permit_case_number ON permit_case (permit_number) WHERE permit_number IS NOT NULL;
 CREATE INDEX permit_case_reference ON permit_case (reference_key) WHERE reference_key IS NOT NULL;
+CREATE INDEX permit_case_kind ON permit_case (kind, saved_at, key) WHERE kind IS NOT NULL;
 CREATE INDEX permit_case_import ON permit_case (import_id, key, imported_at) WHERE import_id IS NOT NULL;
 -- Tells the console whether there are any dossiers, without reading the permits that staff entered or imported.
 -- Only the keys of dossiers have a hyphen.

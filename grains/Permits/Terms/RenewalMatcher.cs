@@ -53,6 +53,7 @@ public static class RenewalMatcher
     /// <remarks>Another purpose on some of the same days is a second permit, such as one for a second car.</remarks>
     private static bool IsRenewal(KnownPermit permit, PermitEntry entry) =>
         permit.IsHeldBy(entry)
+        && PermitKinds.AreCompatible(permit.Entry, entry)
         && !permit.HasSameTerm(entry)
         && PermitMatcher.AreCompatible(permit.Entry.Siret, entry.Siret)
         && (HasPurpose(permit, entry) || !permit.Overlaps(entry));

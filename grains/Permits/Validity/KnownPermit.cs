@@ -46,6 +46,7 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
             BirthDate = entry.BirthDate ?? old.BirthDate,
             Purpose = entry.Purpose ?? old.Purpose,
             Details = PermitDetails.Merge(old.Details, entry.Details),
+            Kind = entry.Kind ?? old.Kind,
             Email = entry.Email ?? old.Email,
             Locale = entry.Locale ?? old.Locale,
             Siret = entry.Siret ?? old.Siret,

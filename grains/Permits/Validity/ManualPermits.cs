@@ -44,6 +44,7 @@ public static class ManualPermits
         )
         {
             Details = dossier.Details,
+            Kind = dossier.Kind,
             Email = dossier.Email,
             Locale = dossier.Locale,
         };
@@ -83,6 +84,7 @@ public static class ManualPermits
             Ends = entry.Ends,
             Siret = entry.Siret,
             Details = entry.Details,
+            Kind = entry.Kind,
             Reference = entry.Reference,
             Email = entry.Email,
             Locale = entry.Locale,

@@ -31,7 +31,10 @@ public static class PermitHolderRules
 
     /// <summary>Returns the values that describe the permit, without those that may describe its holder.</summary>
     internal static PermitEntry WithoutHolder(PermitEntry entry) =>
-        new("", "", BirthDate: null, entry.Starts, entry.Ends, entry.Purpose, entry.Siret, entry.Reference);
+        new("", "", BirthDate: null, entry.Starts, entry.Ends, entry.Purpose, entry.Siret, entry.Reference)
+        {
+            Kind = entry.Kind,
+        };
 
     private static bool HaveOtherBirthDates(PermitEntry one, PermitEntry other) =>
         one.BirthDate is not null && other.BirthDate is not null && one.BirthDate != other.BirthDate;

@@ -39,7 +39,8 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 
     /// <summary>Returns whether no value that tells a holder's permits apart differs. An empty one fits any.</summary>
     internal static bool MayBeSamePermit(PermitEntry one, PermitEntry other) =>
-        AreCompatible(one.Purpose, other.Purpose)
+        PermitKinds.AreCompatible(one, other)
+        && AreCompatible(one.Purpose, other.Purpose)
         && AreCompatible(one.Siret, other.Siret)
         && HaveCompatibleDetails(one, other)
         && AreCompatible(one.Reference, other.Reference);
@@ -54,7 +55,8 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 
         return _byValues[entry].FirstOrDefault()
             ?? ListWithReference(entry)
-                .Where(permit => permit.HasSameTerm(entry))
+                .Where(permit => permit.HasSameTerm(entry) && PermitKinds.AreCompatible(permit.Entry, entry))
+                .Where(permit => permit.Entry.Kind == entry.Kind || isTaken?.Invoke(permit) != true)
                 .OrderBy(permit => (!permit.Has(entry), !HasStart(permit, entry)))
                 .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
             ?? ListWithHolder(entry)
@@ -71,7 +73,10 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
             return null;
         }
 
-        var candidates = _byReferenceKey[key].Take(MaxCandidates).ToList();
+        var candidates = _byReferenceKey[key]
+            .Take(MaxCandidates)
+            .Where(permit => PermitKinds.AreCompatible(permit.Entry, entry))
+            .ToList();
         return candidates.Find(permit => permit.EarlierTerms.Contains(entry.GetTerm()) && permit.IsHeldBy(entry))
             ?? RenewalMatcher.FindRenewed(candidates, entry);
     }

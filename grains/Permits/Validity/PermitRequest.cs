@@ -5,6 +5,7 @@ public sealed record PermitRequest
 {
     private bool _hasEmail;
     private bool _hasLocale;
+    private bool _hasKind;
 
     /// <summary>The number for the public check, of 6 to 15 digits. Omit it to have one assigned.</summary>
     public long? Number { get; set; }
@@ -41,10 +42,22 @@ public sealed record PermitRequest
         }
     }
 
+    /// <summary>The ID of the permit's kind, or null for none.</summary>
+    /// <remarks>A correction that omits it keeps the stored value.</remarks>
+    public string? Kind
+    {
+        get;
+        set
+        {
+            field = value;
+            _hasKind = true;
+        }
+    }
+
     /// <summary>The first valid day. Required.</summary>
     public DateOnly? Starts { get; set; }
 
-    /// <summary>The last valid day. Required.</summary>
+    /// <summary>The last valid day. Required unless the kind has a usual length or no end.</summary>
     public DateOnly? Ends { get; set; }
 
     /// <summary>What the permit allows. The public check shows it.</summary>
@@ -67,6 +80,9 @@ public sealed record PermitRequest
 
     /// <summary>The values of the office's own details, by ID. A correction that omits this keeps them all.</summary>
     public IReadOnlyDictionary<string, string>? Details { get; set; }
+
+    /// <summary>Fills in the stored kind if it was omitted. Unlike the other values, it stays for a new holder.</summary>
+    public PermitRequest KeepKind(string? kind) => _hasKind ? this : this with { Kind = kind };
 
     /// <summary>Fills in the stored values that were omitted, so that a client need not know of them.</summary>
     public PermitRequest KeepOmitted(string? email, string? locale, IReadOnlyDictionary<string, string> details) =>

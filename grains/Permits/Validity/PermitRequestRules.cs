@@ -6,11 +6,12 @@ public static class PermitRequestRules
     /// <summary>A date that is further ahead is allowed, but is often a typing mistake.</summary>
     public const int UsualYearsAhead = 5;
 
+    internal const int MaxYear = 2999;
+
     private const int SiretLength = 14;
 
     /// <summary>The page of the public check refuses earlier birth dates.</summary>
     private const int MinYear = 1900;
-    private const int MaxYear = 2999;
 
     public static LocalizableText NumberRule { get; } =
         Translatable("A permit number has 6 to 15 digits. Leave it empty to have one assigned.");
@@ -92,6 +93,7 @@ public static class PermitRequestRules
         )
         {
             Details = PermitDetails.From(request.Details?.Select(ToDetailValue) ?? []),
+            Kind = JoinWords(request.Kind),
             Email = JoinWords(request.Email),
             Locale = Languages.Find(request.Locale)?.Code ?? JoinWords(request.Locale),
         };

@@ -27,7 +27,7 @@ public sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
     }
 
     public IEnumerable<KnownPermit> ListOverlapping(PermitEntry entry) =>
-        List(entry).Where(permit => permit.Overlaps(entry));
+        List(entry).Where(permit => permit.Overlaps(entry) && PermitKinds.AreCompatible(permit.Entry, entry));
 
     /// <summary>Ignores the order of the words, because lists write both "Luc Durand" and "DURAND Luc".</summary>
     internal static string GetNameKey(PermitEntry entry) =>
