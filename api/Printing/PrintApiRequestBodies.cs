@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using System.Text.Unicode;
 
 namespace Actors.Api.Printing;
 
@@ -33,10 +34,11 @@ internal static class PrintApiRequestBodies
         {
             try
             {
-                if (!RequestBodies.GetCharset(http).TryConvertBody(body, out var utf8))
+                var utf8 = RequestBodies.ReadJson(http, body);
+                if (!Utf8.IsValid(utf8.Span))
                 {
                     throw CreateValidationException(
-                        new PrintValidationError(["body"], Charset.UnreadableMessage.English, "json_invalid")
+                        new PrintValidationError(["body"], RequestBodies.WrongCharsetMessage.English, "json_invalid")
                     );
                 }
 

@@ -163,10 +163,12 @@ function formatNotices(components, licences) {
       const ownTexts = packageFolders.has(component) ? noticeFilesIn(packageFolders.get(component)) : [];
       const numbers = new Set([...ids.map((id) => spdx[id].licenseText.trim()), ...ownTexts].map(numberOf));
       const authors = component.authors?.map(({ name }) => name).join(', ') ?? component.author;
+      const source = component.externalReferences?.find(({ type }) => type === 'vcs')?.url;
       return [
         `${component.name} ${component.version ?? ''}`.trim(),
         component.copyright ?? (authors && `By ${authors}`),
         `Licence: ${licence}. See texts ${[...numbers].join(', ')}.`,
+        source && `Source: ${source}`,
       ]
         .filter(Boolean)
         .join('\n  ');

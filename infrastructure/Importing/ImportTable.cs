@@ -60,6 +60,9 @@ public sealed partial record ImportTable(
     /// <summary>The number of rows above the header that are not empty. They are not imported.</summary>
     public int TitleRowCount { get; init; }
 
+    /// <summary>The name of the file's character set if it had to be guessed, or null.</summary>
+    public string? GuessedCharset { get; private init; }
+
     /// <summary>Whether the rows were exported from here. They are then not screened as a shop's.</summary>
     public bool IsOwnExport { get; init; }
 
@@ -181,7 +184,7 @@ public sealed partial record ImportTable(
             return new("too_long", Translatable("A value is longer than {max} characters.", SheetLimits.MaxCellLength));
         }
 
-        if (row.Cells.Length > Headers.Length && row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
+        if (row.CellCount > Headers.Length && row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
         {
             return new(
                 "too_many_cells",
@@ -256,7 +259,7 @@ public sealed partial record ImportTable(
 
         var rows = sheet.Rows.Where(row => row.Line > headerLine).ToList();
         var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells
-            ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.Cells.Length))];
+            ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.CellCount))];
         // Ticket shops export unused columns. Do not map a field to a column that has no values.
         var filled = names
             .Select((name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : "")
@@ -280,6 +283,7 @@ public sealed partial record ImportTable(
             RecognisedColumns = finder.Recognised,
             GuessedHolderColumn = finder.FindGuessedHolder(),
             PossibleHeader = possibleHeader,
+            GuessedCharset = sheet.IsCharsetGuessed ? sheet.Charset : null,
             TitleRowCount = sheet.Rows.Count(row => row.Line < headerLine),
         };
     }

@@ -19,6 +19,8 @@ const allowedLicences = new Set([
   'libpng-2.0',
   'MIT',
   'MIT-Modern-Variant',
+  // Only for an unmodified package, whose notice says where its source is.
+  'MPL-1.1',
   'OFL-1.1',
   'PostgreSQL',
   'Unlicense',

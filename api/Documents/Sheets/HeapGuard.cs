@@ -4,7 +4,7 @@ namespace Actors.Api.Importing;
 /// Stops the reading of a file before the heap is full. On a full heap, any allocation can fail, such as a scan's, and
 /// a failure in a background job stops the process.
 /// </summary>
-public sealed class HeapGuard
+internal sealed class HeapGuard
 {
     /// <summary>The size at which garbage is collected, to see how much of the heap is really in use.</summary>
     private const double CollectionShare = 0.85;
@@ -12,24 +12,10 @@ public sealed class HeapGuard
     /// <summary>It is below <see cref="CollectionShare"/>, so that not every row causes a collection.</summary>
     private const double MaxUsedShare = 0.8;
 
-    /// <summary>Roughly how many times its own size a file takes while it is read and previewed.</summary>
-    private const int MemoryPerFileByte = 8;
-
     private readonly long _heapLimit = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>Releases what earlier imports have left on the heap, if a file would otherwise not fit.</summary>
-    /// <remarks>An ordinary collection keeps that memory for small objects, so a file's buffer cannot use it.</remarks>
-    public static void MakeRoomFor(long fileBytes)
-    {
-        var heap = GC.GetGCMemoryInfo();
-        if (heap.TotalAvailableMemoryBytes - heap.TotalCommittedBytes < fileBytes * MemoryPerFileByte)
-        {
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        }
-    }
-
     /// <exception cref="InsufficientMemoryException">The heap is nearly full.</exception>
-    internal void EnsureHeadroom()
+    public void EnsureHeadroom()
     {
         if (GC.GetTotalMemory(forceFullCollection: false) <= _heapLimit * CollectionShare)
         {

@@ -1,6 +1,6 @@
-using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net.Mime;
+using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -121,7 +121,7 @@ internal static class DossierEndpoints
     {
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
         var dossier = await RequestBodies.ReadAsync(http, MaxDossierBytes, body =>
-            ParseBody(body, RequestBodies.GetCharset(http), reader, mapping)
+            ParseBody(RequestBodies.ReadJson(http, body), reader, mapping)
         );
         if (dossier.Key != id)
         {
@@ -149,16 +149,15 @@ internal static class DossierEndpoints
         return isNew ? TypedResults.Created($"/api/dossiers/{id}", saved) : TypedResults.Ok(saved);
     }
 
-    private static Dossier ParseBody(
-        ReadOnlySequence<byte> body,
-        Charset charset,
-        DossierReader reader,
-        DossierMapping mapping
-    )
+    private static Dossier ParseBody(ReadOnlyMemory<byte> utf8, DossierReader reader, DossierMapping mapping)
     {
-        if (!charset.TryConvertBody(body, out var utf8))
+        if (!Utf8.IsValid(utf8.Span))
         {
-            throw ProblemException.ForField(ProblemException.WholeBody, Charset.UnreadableMessage, Problem.Malformed);
+            throw ProblemException.ForField(
+                ProblemException.WholeBody,
+                RequestBodies.WrongCharsetMessage,
+                Problem.Malformed
+            );
         }
 
         try
@@ -315,15 +314,14 @@ internal static class DossierEndpoints
 
         async IAsyncEnumerable<Dossier> ReadAsync()
         {
-            var charset = RequestBodies.GetCharset(http);
-            await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
+            var body = RequestBodies.OpenJson(http);
             await foreach (
                 var line in LineReader.ReadAsync(body, MaxDossierBytes, http.HoldBodyBytes, http.RequestAborted)
             )
             {
                 var (record, problem) = line.IsTooLong
                     ? (null, Translatable("The line is longer than {size} MiB.", MaxDossierBytes >> 20))
-                    : ParseImportLine(line.Text, charset, reader, mapping);
+                    : ParseImportLine(line.Text, reader, mapping);
                 if (record is null)
                 {
                     refusedCount++;
@@ -349,19 +347,18 @@ internal static class DossierEndpoints
 
     private static (Dossier? Record, LocalizableText? Problem) ParseImportLine(
         ReadOnlyMemory<byte> line,
-        Charset charset,
         DossierReader reader,
         DossierMapping mapping
     )
     {
-        if (!charset.TryConvertToUtf8(line, out var utf8))
+        if (!Utf8.IsValid(line.Span))
         {
-            return (null, Charset.UnreadableMessage);
+            return (null, RequestBodies.WrongCharsetMessage);
         }
 
         try
         {
-            using var document = JsonDocument.Parse(utf8);
+            using var document = JsonDocument.Parse(line);
             return reader.Read(document.RootElement, mapping);
         }
         catch (JsonException)

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Actors.Importing;
 using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Mvc;
@@ -13,7 +12,6 @@ public static class ImportEndpoints
     public static RouteHandlerBuilder AcceptsImportFile(this RouteHandlerBuilder route) =>
         route
             .WithMetadata(new RequestSizeLimitAttribute(ImportFile.MaxBytes))
-            .DisableBodyTimeout()
             .ReadsFile("application/octet-stream", "text/csv", Workbook.ContentType, "application/vnd.ms-excel");
 
     public static async Task<ImportTable> ReadTableAsync(
@@ -23,11 +21,14 @@ public static class ImportEndpoints
     )
     {
         ProblemException.ThrowIfInvalid(query);
-        HeapGuard.MakeRoomFor(Math.Min(http.Request.ContentLength ?? ImportFile.MaxBytes, ImportFile.MaxBytes));
-        var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
+        if (http.Request.ContentLength > ImportFile.MaxBytes)
+        {
+            throw new ProblemException(ImportFile.TooLarge);
+        }
+
         var sheets = await ImportFile.ReadAsync(
             QueueCaller.ForRequest(http),
-            content,
+            http.Request.Body,
             RequestBodies.GetCharset(http),
             http.RequestAborted
         );
@@ -171,7 +172,8 @@ public static class ImportEndpoints
             result.Rows.Count,
             result.Id,
             [.. changes.Take(MaxReportedRows)],
-            result.Missing?.Page(new ListQuery(Limit: MaxReportedRows))
+            result.Missing?.Page(new ListQuery(Limit: MaxReportedRows)),
+            table.GuessedCharset
         );
     }
 }
@@ -194,6 +196,10 @@ public static class ImportEndpoints
 /// <param name="Id">The ID for undoing the import. It is null in a preview, and if there is no route for that.</param>
 /// <param name="Changes">The first 1,000 values that are replaced.</param>
 /// <param name="Missing">The first 1,000 stored records that the file lacks, or null if they are not reported.</param>
+/// <param name="GuessedCharset">
+/// The character set that was guessed for a CSV file that is not Unicode, or null. A guess can be wrong: to overrule it,
+/// add a <c>charset</c> to <c>Content-Type</c>.
+/// </param>
 public sealed record ImportResponse(
     string Sheet,
     int HeaderLine,
@@ -207,5 +213,6 @@ public sealed record ImportResponse(
     int RowCount,
     Guid? Id,
     IReadOnlyList<ChangedValue> Changes,
-    ListPage<ExistingRecord>? Missing
+    ListPage<ExistingRecord>? Missing,
+    string? GuessedCharset
 );

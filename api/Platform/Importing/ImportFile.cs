@@ -1,4 +1,5 @@
 using Actors.Importing;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Actors.Api.Importing;
 
@@ -6,6 +7,7 @@ namespace Actors.Api.Importing;
 internal static class ImportFile
 {
     public const int MaxBytes = SheetReader.MaxBytes;
+    private const int MaxBytesInMemory = 1 << 20;
 
     public static readonly Problem TooLarge = new(
         "too_large",
@@ -34,19 +36,27 @@ internal static class ImportFile
     private static readonly FairQueue s_queue = new(capacity: 2, maxQueued: 100);
 
     /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
+    /// <remarks>An upload waits for its turn in a temporary file, and so takes no memory.</remarks>
     /// <exception cref="ProblemException">The file is too large or cannot be read, or the queue is full.</exception>
     public static async Task<Sheet[]> ReadAsync(
         QueueCaller caller,
-        byte[] content,
-        Charset charset,
+        Stream upload,
+        Encoding? charset,
         CancellationToken cancellationToken
     )
     {
+        await using var file = new FileBufferingReadStream(upload, MaxBytesInMemory);
+        await file.DrainAsync(cancellationToken);
+        if (file.Length > MaxBytes)
+        {
+            throw new ProblemException(TooLarge);
+        }
+
         using var lease = await s_queue.TryAcquireAsync(caller, cancellationToken)
             ?? throw new ProblemException(Problem.Busy);
         try
         {
-            return await Task.Run(() => SheetReader.Read(content, charset, cancellationToken), cancellationToken);
+            return await Task.Run(() => SheetReader.Read(file, charset, cancellationToken), cancellationToken);
         }
         catch (SheetException exception)
         {

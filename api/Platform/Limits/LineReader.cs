@@ -45,9 +45,9 @@ public static class LineReader
                     break;
                 }
 
-                if (isTooLong || !IsBlank(text.WrittenSpan))
+                if (CreateLine(line, text.WrittenMemory, isTooLong) is { } ended)
                 {
-                    yield return new BodyLine(line, isTooLong ? default : text.WrittenMemory, isTooLong);
+                    yield return ended;
                 }
 
                 text.ResetWrittenCount();
@@ -57,11 +57,16 @@ public static class LineReader
             }
         }
 
-        if (isTooLong || !IsBlank(text.WrittenSpan))
+        if (CreateLine(line, text.WrittenMemory, isTooLong) is { } last)
         {
-            yield return new BodyLine(line, isTooLong ? default : text.WrittenMemory, isTooLong);
+            yield return last;
         }
     }
 
-    private static bool IsBlank(ReadOnlySpan<byte> text) => !text.ContainsAnyExcept(" \t\r"u8);
+    /// <summary>Returns null for a blank line.</summary>
+    private static BodyLine? CreateLine(int number, ReadOnlyMemory<byte> bytes, bool isTooLong)
+    {
+        var text = isTooLong ? default : RequestBodies.TrimByteOrderMark(bytes);
+        return isTooLong || text.Span.ContainsAnyExcept(" \t\r"u8) ? new BodyLine(number, text, isTooLong) : null;
+    }
 }

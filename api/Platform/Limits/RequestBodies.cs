@@ -17,6 +17,10 @@ public static class RequestBodies
     /// <summary>The error message for a body whose connection or HTTP/2 stream was reset by the client.</summary>
     public const string ConnectionResetMessage = "The connection broke before the request body was complete.";
 
+    public static readonly LocalizableText WrongCharsetMessage = Translatable(
+        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type."
+    );
+
     /// <summary>
     /// The options for reading snake_case JSON. They reject duplicate properties and accept the names declared with
     /// <see cref="AlternativeNamesAttribute"/>.
@@ -93,17 +97,36 @@ public static class RequestBodies
         }
     }
 
-    /// <summary>
-    /// Returns a converter for the request's declared charset. If none is declared, the converter detects the charset
-    /// when it reads the body.
-    /// </summary>
+    /// <summary>Returns the charset that the request declares, or null.</summary>
     /// <exception cref="ProblemException">The declared charset is unknown.</exception>
-    public static Charset GetCharset(HttpContext http) =>
-        Charset.FromName(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
-        ?? throw new ProblemException(
-            Problem.UnsupportedType,
-            Translatable("The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252.")
+    public static Encoding? GetCharset(HttpContext http) =>
+        http.Request.GetTypedHeaders().ContentType?.Charset.Value is { Length: > 0 } name
+            ? TextFile.FindCharset(name)
+                ?? throw new ProblemException(
+                    Problem.UnsupportedType,
+                    Translatable("The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252.")
+                )
+            : null;
+
+    /// <summary>Returns a JSON body, which is UTF-8 unless the request declares another charset, in UTF-8.</summary>
+    public static Stream OpenJson(HttpContext http) =>
+        GetCharset(http) is { } charset and not UTF8Encoding
+            ? Encoding.CreateTranscodingStream(http.Request.Body, charset, Encoding.UTF8, leaveOpen: true)
+            : http.Request.Body;
+
+    /// <summary>Does the same as <see cref="OpenJson"/> for a buffered body, and removes a byte order mark.</summary>
+    public static ReadOnlyMemory<byte> ReadJson(HttpContext http, ReadOnlySequence<byte> body)
+    {
+        var bytes = body.IsSingleSegment ? body.First : body.ToArray();
+        return TrimByteOrderMark(
+            GetCharset(http) is { } charset and not UTF8Encoding
+                ? Encoding.UTF8.GetBytes(charset.GetString(bytes.Span))
+                : bytes
         );
+    }
+
+    internal static ReadOnlyMemory<byte> TrimByteOrderMark(ReadOnlyMemory<byte> utf8) =>
+        utf8.Span.StartsWith(Encoding.UTF8.Preamble) ? utf8[Encoding.UTF8.Preamble.Length..] : utf8;
 
     /// <summary>Deserializes and validates a snake_case JSON object.</summary>
     /// <param name="timeZone">The time zone for times without an offset. The default is the organisation's.</param>

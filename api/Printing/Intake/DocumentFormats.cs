@@ -76,7 +76,7 @@ internal static class DocumentFormats
             _ when IsNamed(".txt") => Text,
             _ when IsNamed(".csv") || IsNamed(".tsv") => Csv,
             _ when head.Contains("%PDF-", StringComparison.Ordinal) => Pdf,
-            _ => TextDocuments.LooksLikeTable(head, isComplete: head.Length < HeadBytes) ? Csv : null,
+            _ => TextTables.LooksLikeTable(head, isComplete: head.Length < HeadBytes) ? Csv : null,
         };
 
         bool Has(int at, string signature) =>

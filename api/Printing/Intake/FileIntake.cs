@@ -243,7 +243,7 @@ internal sealed class FileIntake(
             || (format is not DocumentFormats.Pdf && !await converter.SupportsAsync(format, cancellationToken))
             || (
                 format is DocumentFormats.Text or DocumentFormats.Csv
-                && !await TextDocuments.TryConvertToUtf8Async(spool, cancellationToken)
+                && !await spool.TryConvertToUtf8Async(cancellationToken)
             )
         )
         {

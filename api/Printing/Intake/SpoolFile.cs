@@ -41,6 +41,30 @@ internal sealed class SpoolFile(
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
     public Stream Open() => new QuotaEnforcingStream(this);
 
+    /// <summary>Rewrites a text file as UTF-8. Returns false if the file is not text.</summary>
+    public async Task<bool> TryConvertToUtf8Async(CancellationToken cancellationToken)
+    {
+        using var original = new MemoryStream(await File.ReadAllBytesAsync(path, cancellationToken));
+        if (TextFile.Open(original, declared: null) is not { } text)
+        {
+            return false;
+        }
+
+        using var utf8 = new MemoryStream();
+        await using var decoded = text.ReadAsUtf8();
+        await decoded.CopyToAsync(utf8, cancellationToken);
+        var bytes = utf8.GetBuffer().AsMemory(0, (int)utf8.Length);
+        if (bytes.Span.Contains((byte)0))
+        {
+            return false;
+        }
+
+        await using var file = Open();
+        file.SetLength(0);
+        await file.WriteAsync(bytes, cancellationToken);
+        return true;
+    }
+
     /// <summary>Reserves space for what a worker process has written to the file.</summary>
     /// <exception cref="ProblemException">A quota is exceeded.</exception>
     public Task ReserveCurrentSizeAsync(CancellationToken cancellationToken) =>

@@ -7,14 +7,14 @@ internal static class NameList
     /// <param name="isHeader">Returns whether a row has a known column name.</param>
     public static Sheet Rejoin(Sheet sheet, Func<SheetRow, bool> isHeader)
     {
-        var divided = sheet.Rows.Where(row => row.Cells.Length > 1).Take(SheetLimits.MaxHeaderLine).ToList();
+        var divided = sheet.Rows.Where(row => row.CellCount > 1).Take(SheetLimits.MaxHeaderLine).ToList();
         if (!Mostly(IsName) || divided.Exists(row => isHeader(row)))
         {
             return sheet;
         }
 
         // Without a space, "Ada King;ACME" is more likely a column that the header does not name.
-        var hasSingleHeader = sheet.Rows[0] is { Cells.Length: 1 } first && isHeader(first);
+        var hasSingleHeader = sheet.Rows[0] is { CellCount: 1 } first && isHeader(first);
         var beginsWithSurnames = Mostly(row => !row[1].Contains(' ', StringComparison.Ordinal));
         return sheet.HasSpacedDelimiters || (hasSingleHeader && beginsWithSurnames)
             ? sheet with
@@ -27,7 +27,7 @@ internal static class NameList
     }
 
     private static bool IsName(SheetRow row) =>
-        row.Cells.Length == 2 && row.Cells.All(CellKinds.IsText) && StatusWords.ReadValue(row[2]) is null;
+        row.CellCount == 2 && row.Cells.All(CellKinds.IsText) && StatusWords.ReadValue(row[2]) is null;
 
     private static SheetRow Join(SheetRow row) =>
         row.HasEmail

@@ -36,8 +36,10 @@ public sealed class MemberImportConsoleTests
             "members.csv",
             CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
         );
-        await Expect(desk.MainContent).ToContainTextAsync("n’a pas été reconnu");
-        await desk.Field("Jeu de caractères").SelectOptionAsync("Cyrillique");
+        await Expect(desk.MainContent).ToContainTextAsync("Actors a deviné windows-1251");
+        await desk.Field("Jeu de caractères").SelectOptionAsync("windows-1253");
+        await Expect(desk.MainContent).Not.ToContainTextAsync("ГЛИНКА");
+        await desk.Field("Jeu de caractères").SelectOptionAsync("windows-1251");
         await Expect(desk.Row("ГЛИНКА")).ToContainTextAsync("Il faut un numéro");
         await desk.ClickAsync("Importer");
 

@@ -275,7 +275,7 @@ public sealed class PermitStaffTests(PermitApi api)
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
         request.Content = HttpTestExtensions.CreateEncodedContent(
             System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().WithNumber(number).ToString()),
-            "application/json",
+            $"application/json; charset={charset}",
             charset
         );
 

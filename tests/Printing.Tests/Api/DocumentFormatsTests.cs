@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Actors.Api.Formats;
 using Actors.Api.Printing;
 
 namespace Actors.Printing.Tests.Api;
@@ -73,16 +74,22 @@ public sealed class DocumentFormatsTests : IDisposable
     [Theory]
     [InlineData(1252, "Chère Zoé;5 €")]
     [InlineData(1251, "Фамилия;Иванов")]
-    [InlineData(1250, "Michał;Łódź;Wałęsa")]
+    [InlineData(1250, "Vážený pane Řezníčku, děkujeme za Vaši žádost.")]
     [InlineData(1253, "Όνομα;Κατερίνα;οικογένεια")]
-    [InlineData(850, "Zoé;Hélène")]
-    [InlineData(10000, "Zoé;Hélène")]
-    [InlineData(20866, "Фамилия;Иванов")]
-    public void ConvertToUtf8_TextInACodePage_IsDecoded(int codePage, string text)
+    [InlineData(1254, "Değerli üyemiz, kütüphane yarın kapalıdır. İyi günler, teşekkür ederiz.")]
+    [InlineData(1256, "المكتبة مغلقة يوم الجمعة. شكرا لكم على زيارتكم.")]
+    [InlineData(10007, "Библиотека закрыта в пятницу. Спасибо, что пришли, и до свидания.")]
+    [InlineData(1252, "Ada\u00A0King")]
+    [InlineData(65001, "Zoé")]
+    [InlineData(65001, "Ada\u00A0King")]
+    public void Open_TextInACodePage_IsDecoded(int codePage, string text)
     {
-        var bytes = CodePagesEncodingProvider.Instance.GetEncoding(codePage)!.GetBytes(text);
+        var charset = CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.UTF8;
+        using var file = new MemoryStream(charset.GetBytes(text));
 
-        Assert.Equal(text, Encoding.UTF8.GetString(TextDocuments.ConvertToUtf8(bytes).Span));
+        using var reader = new StreamReader(TextFile.Open(file, declared: null)!.ReadAsUtf8());
+
+        Assert.Equal(text, reader.ReadToEnd());
     }
 
     [Theory]

@@ -76,16 +76,18 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSetAndCanBeUndone()
+    public async Task MemberImport_OfACyrillicFile_NamesItsCharacterSetAndCanBeUndone()
     {
         await using var page = await host.OpenPageAsync("/console/print/members/import", "fr");
         await page.ChooseFileAsync(
             "members.csv",
             CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
         );
-        page.ShouldShow("n’a pas été reconnu");
+        page.ShouldShow("Actors a deviné windows-1251");
 
-        await page.SelectAsync("Jeu de caractères", "Cyrillique");
+        await page.SelectAsync("Jeu de caractères", "Grec");
+        page.ShouldHaveNoRow("ГЛИНКА");
+        await page.SelectAsync("Jeu de caractères", "Cyrillique (Windows)");
         page.ShouldHaveRow("ГЛИНКА", "Il faut un numéro");
         await page.SubmitAsync();
 

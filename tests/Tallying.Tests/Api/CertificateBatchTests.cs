@@ -209,9 +209,10 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     [InlineData("text/csv; charset=shift_jis", "shift_jis", "山田")]
     [InlineData("text/csv", "utf-16", "Королёв")]
     [InlineData("application/x-ndjson", "utf-8", "Zoé")]
-    [InlineData("application/x-ndjson", "utf-16BE", "Zoé")]
-    [InlineData("application/x-ndjson", "windows-1252", "Conceição")]
-    [InlineData("application/json", "windows-1252", "Größe")]
+    [InlineData("application/x-ndjson; charset=utf-16BE", "utf-16BE", "Zoé")]
+    [InlineData("application/x-ndjson; charset=windows-1252", "windows-1252", "Conceição")]
+    [InlineData("application/json", "utf-8", "Größe")]
+    [InlineData("application/json; charset=iso-8859-1", "windows-1252", "Größe")]
     public async Task Text_InAnotherCharset_IsDecodedCorrectly(string type, string charset, string name)
     {
         using var campaign = await api.NewCampaignAsync();
@@ -221,7 +222,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
         await PostBatchAndReadReportAsync(
             campaign,
             type,
-            type switch
+            type.Split(';')[0] switch
             {
                 "application/json" => $"[{row}]",
                 "application/x-ndjson" => row,
@@ -233,26 +234,27 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
         Assert.Equal(name, await GetAttendeeNameAsync(campaign, id));
     }
 
-    [Theory]
-    [InlineData("text/csv", "windows-1251", "Королёв")]
-    [InlineData("text/csv", "windows-1250", "Wałęsa")]
-    [InlineData("text/csv", "macintosh", "René")]
-    [InlineData("text/csv", "macintosh", "Émilie")]
-    [InlineData("text/csv", "macintosh", "Jürgen")]
-    [InlineData("text/csv", "windows-1250", "Łukasz")]
-    [InlineData("text/csv", "windows-1250", "Michał")]
-    [InlineData("text/csv", "ibm850", "René")]
-    [InlineData("text/csv; charset=utf-8", "windows-1252", "René")]
-    public async Task Csv_WithAnUndecodableLine_RejectsOnlyThatLine(string type, string charset, string name)
+    [Fact]
+    public async Task Csv_InAnUndeclaredCharset_NamesTheGuess()
     {
         using var campaign = await api.NewCampaignAsync();
 
-        var report = await PostBatchAndReadReportAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
+        var report = await PostBatchAndReadReportAsync(campaign, "text/csv", "data.name\nИванов", "windows-1251");
 
-        Assert.Equal(
-            (2, 3, Charset.UnreadableMessage.English),
-            ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"])
-        );
+        Assert.Equal((1, "windows-1251"), ((int)report["saved"]!, (string?)report["guessedCharset"]));
+    }
+
+    [Fact]
+    public async Task Json_WithALineThatIsNotUtf8_RejectsOnlyThatLine()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        string[] names = ["Ada", "René", "Grace"];
+        var lines = string.Join('\n', names.Select(name => $$$"""{"data":{"name":"{{{name}}}"}}"""));
+
+        var report = await PostBatchAndReadReportAsync(campaign, "application/x-ndjson", lines, "windows-1252");
+
+        Assert.Equal((2, 2), ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!));
+        Assert.Contains("not in UTF-8", (string?)report["refused"]![0]!["reason"], StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Actors.Api.Tallying.Sources;
 
@@ -47,19 +48,18 @@ internal static class BatchEndpoint
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
         try
         {
-            var charset = RequestBodies.GetCharset(http);
             http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBodyBytes, BatchRow.MaxBytes));
-            await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
             var zone = await rules.GetTimeZoneAsync(slug);
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
+            var csv = mediaType is "text/csv" ? await ReceiveCsvAsync(http, linked.Token) : null;
+            var body = csv?.ReadAsUtf8() ?? RequestBodies.OpenJson(http);
             var rows = mediaType switch
             {
-                "application/json" => new JsonBatchReader(zone, charset).ReadArrayAsync(body, linked.Token),
+                "application/json" => new JsonBatchReader(zone).ReadArrayAsync(body, linked.Token),
                 "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonBatchReader(
-                    zone,
-                    charset
+                    zone
                 ).ReadLinesAsync(body, linked.Token),
-                "text/csv" => new CsvBatchReader(zone, charset).ReadAsync(body, linked.Token),
+                "text/csv" => new CsvBatchReader(zone).ReadAsync(body, linked.Token),
                 _ => throw new ProblemException(
                     Problem.UnsupportedType,
                     Translatable("The content type must be application/json, application/x-ndjson or text/csv.")
@@ -76,11 +76,25 @@ internal static class BatchEndpoint
                 );
             }
 
-            return report;
+            return csv is { IsGuessed: true } ? report with { GuessedCharset = csv.Charset.WebName } : report;
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
             throw new ProblemException(Problem.RequestTimeout);
         }
+    }
+
+    /// <summary>Stores the body in a temporary file, because only the whole of it shows its character set.</summary>
+    private static async Task<TextFile> ReceiveCsvAsync(HttpContext http, CancellationToken cancellationToken)
+    {
+        var declared = RequestBodies.GetCharset(http);
+        http.Request.EnableBuffering();
+        await http.Request.Body.DrainAsync(cancellationToken);
+        return await Task.Run(() => TextFile.Open(http.Request.Body, declared), cancellationToken)
+            ?? throw ProblemException.ForField(
+                ProblemException.WholeBody,
+                RequestBodies.WrongCharsetMessage,
+                Problem.Malformed
+            );
     }
 }

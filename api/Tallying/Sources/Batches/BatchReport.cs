@@ -11,6 +11,9 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Refused">Up to 1,000 rejected rows, in line order.</param>
 /// <param name="Replaced">The rows that were overwritten by a later row with the same UUID.</param>
 /// <param name="BarcodeHint">A notice if some barcodes are checked online only. Otherwise omitted.</param>
+/// <param name="GuessedCharset">
+/// The character set that was guessed for CSV that is neither Unicode nor declared. Otherwise omitted.
+/// </param>
 public sealed record BatchReport(
     int Saved,
     int RefusedCount,
@@ -18,5 +21,6 @@ public sealed record BatchReport(
     IReadOnlyList<SavedLine> Certificates,
     IReadOnlyList<RefusedLine> Refused,
     IReadOnlyList<ReplacedLine> Replaced,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? GuessedCharset = null
 );

@@ -9,7 +9,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, <c>sessionId</c>, <c>sessions</c>,
 /// and one <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
-internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
+internal sealed class CsvBatchReader(TimeZoneInfo zone)
 {
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
@@ -48,12 +48,11 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var (hasRecord, line, fatalError) = await ReadRecordAsync(csv, cancellationToken);
-            var fields = hasRecord ? Decode(csv) : null;
-            var isReadable = !hasRecord || fields is not null;
+            var fields = hasRecord ? Enumerable.Range(0, csv.FieldCount).Select(i => csv.GetString(i)).ToArray() : null;
             if (header is null)
             {
                 fields = fields?.Select(NormalizeColumn).ToArray();
-                fatalError ??= isReadable ? ValidateHeader(fields) : Charset.UnreadableMessage;
+                fatalError ??= ValidateHeader(fields);
             }
 
             if (fatalError is not null)
@@ -62,7 +61,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
                 yield break;
             }
 
-            if (!hasRecord)
+            if (fields is null)
             {
                 yield break;
             }
@@ -73,9 +72,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
                 continue;
             }
 
-            yield return fields is null
-                ? BatchRow.Invalid(line, Charset.UnreadableMessage)
-                : ParseRow(header, fields, line);
+            yield return ParseRow(header, fields, line);
         }
     }
 
@@ -85,7 +82,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         var start = (await body.ReadAtLeastAsync(HeaderSampleBytes, cancellationToken)).Buffer;
         var header = Encoding.Latin1.GetString(start).TrimStart('\r', '\n').Split(['\r', '\n'], 2)[0];
         body.AdvanceTo(start.Start);
-        using var csv = CsvReader.FromText(header, new() { SeparatorCandidates = ",;\t" });
+        using var csv = CsvReader.FromText(header, new() { SeparatorCandidates = ",;\t|" });
         return csv.Separator;
     }
 
@@ -104,23 +101,6 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
             var error = Translatable("The CSV cannot be read from this line on: a quotation mark is misplaced.");
             return (false, (int)exception.LineNumber, error);
         }
-    }
-
-    /// <summary>Decodes the current record, so that an encoding error rejects only that row. Returns null then.</summary>
-    private string[]? Decode(CsvReader csv)
-    {
-        var fields = new string[csv.FieldCount];
-        for (var i = 0; i < fields.Length; i++)
-        {
-            if (!charset.TryConvertToUtf8(csv.GetSpan(i).ToArray(), out var text))
-            {
-                return null;
-            }
-
-            fields[i] = Encoding.UTF8.GetString(text.Span);
-        }
-
-        return fields;
     }
 
     /// <summary>

@@ -22,7 +22,7 @@ internal sealed class CsvRowSizeFilter(Stream source) : RowSizeFilter(source)
         }
 
         _isQuoted = character == '"' && _mayOpenQuote;
-        _mayOpenQuote = character is ',' or ';' or '\t' or '\r' or '\n';
+        _mayOpenQuote = character is ',' or ';' or '|' or '\t' or '\r' or '\n';
         if (character is not ('\r' or '\n'))
         {
             return false;

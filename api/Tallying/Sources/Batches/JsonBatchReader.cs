@@ -1,10 +1,11 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text.Unicode;
 
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Reads a batch of certificates, one at a time, from a JSON array or from newline-delimited JSON.</summary>
-internal sealed class JsonBatchReader(TimeZoneInfo zone, Charset charset)
+internal sealed class JsonBatchReader(TimeZoneInfo zone)
 {
     private const int MaxLineBytes = 64 << 10;
     private const int MaxReportedNameLength = 100;
@@ -98,14 +99,14 @@ internal sealed class JsonBatchReader(TimeZoneInfo zone, Charset charset)
 
     private BatchRow ParseLine(BodyLine line)
     {
-        if (!charset.TryConvertToUtf8(line.Text, out var text))
+        if (!Utf8.IsValid(line.Text.Span))
         {
-            return BatchRow.Invalid(line.Number, Charset.UnreadableMessage);
+            return BatchRow.Invalid(line.Number, RequestBodies.WrongCharsetMessage);
         }
 
         try
         {
-            using var document = JsonDocument.Parse(text, s_lineOptions);
+            using var document = JsonDocument.Parse(line.Text, s_lineOptions);
             return ParseRow(document.RootElement, line.Number);
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)

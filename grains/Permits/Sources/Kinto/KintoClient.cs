@@ -53,11 +53,7 @@ internal sealed class KintoClient(SourceHttpClient http, IOptions<PermitOptions>
     {
         var records = new List<T>();
         var count = 0;
-        var charset = Charset.FromName(response.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
-        await using var body = await charset.OpenAsync(
-            await response.Content.ReadAsStreamAsync(cancellationToken),
-            cancellationToken
-        );
+        await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
         await foreach (var element in JsonArrayStreamReader.ReadAsync(body, MaxRecordBytes, cancellationToken))
         {
             count++;
@@ -66,9 +62,7 @@ internal sealed class KintoClient(SourceHttpClient http, IOptions<PermitOptions>
                 throw new IOException("The page has too many records.");
             }
 
-            // If the record's encoding is invalid, parse the raw bytes anyway. The unreadable values are then reported
-            // to staff as faults of the dossier.
-            if (parse(charset.TryConvertToUtf8(element, out var text) ? text : element) is { } record)
+            if (parse(element) is { } record)
             {
                 records.Add(record);
             }

@@ -9,7 +9,7 @@ internal static class Workbooks
     public static List<List<string>> ReadRows(byte[] file) =>
         [
             .. SheetReader
-                .Read(file, new Charset(declared: null), World.Cancellation)[0]
+                .Read(new MemoryStream(file), charset: null, World.Cancellation)[0]
                 .Rows.Select(row => row.Cells.ToList()),
         ];
 }

@@ -190,7 +190,7 @@ public sealed class PermitImportPlannerTests
 
     private static ImportTable Read(byte[] file, string? columns = null)
     {
-        var sheets = SheetReader.Read(file, new Charset(declared: null), TestContext.Current.CancellationToken);
+        var sheets = SheetReader.Read(new MemoryStream(file), charset: null, TestContext.Current.CancellationToken);
         return ImportEndpoints.CreateTable(sheets, new ImportQuery { Columns = columns }, PermitColumns.All);
     }
 

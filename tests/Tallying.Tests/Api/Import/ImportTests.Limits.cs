@@ -124,14 +124,27 @@ public sealed partial class ImportTests
     }
 
     [Fact]
-    public async Task Read_CancelledDuringParsing_Stops()
+    public void Read_CancelledDuringParsing_Stops()
     {
         using var caller = new CancellationTokenSource();
-        var charset = new Charset(new SignallingEncoding(caller.Cancel));
+        using var file = new SignallingStream("Name\nAda"u8.ToArray(), caller.Cancel);
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            ImportFile.ReadAsync(new("ada"), Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token)
+        Assert.ThrowsAny<OperationCanceledException>(() => SheetReader.Read(file, charset: null, caller.Token));
+    }
+
+    [Theory]
+    [InlineData("a;", 5_000, "more than 1,024 columns")]
+    [InlineData("a\n", 100_100, "more than 100,000 rows")]
+    [InlineData("a", 5_000_000, "longer than 4 MB")]
+    public async Task Import_PastALimit_NamesThatLimit(string part, int times, string limit)
+    {
+        using var response = await PostImportFileAsync(
+            new StringContent(string.Concat(Enumerable.Repeat(part, times))),
+            ""
         );
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        Assert.Contains(limit, (string?)problem["detail"], StringComparison.Ordinal);
     }
 
     private static string[] BuildSheet(params string[] rows) =>
@@ -169,18 +182,13 @@ public sealed partial class ImportTests
         return new ByteArrayContent(file.ToArray());
     }
 
-    /// <summary>
-    /// An encoding that invokes a callback when it is used, so that a test knows that parsing has begun.
-    /// </summary>
-    private sealed class SignallingEncoding(Action decoding) : ASCIIEncoding
+    /// <summary>A file that invokes a callback when it is read, so that a test knows that parsing has begun.</summary>
+    private sealed class SignallingStream(byte[] content, Action reading) : MemoryStream(content)
     {
-        public override bool IsSingleByte
+        public override int Read(Span<byte> buffer)
         {
-            get
-            {
-                decoding();
-                return true;
-            }
+            reading();
+            return base.Read(buffer);
         }
     }
 }

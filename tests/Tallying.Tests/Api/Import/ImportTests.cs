@@ -155,7 +155,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("", "", "file_unreadable")]
     [InlineData("PK\u0003\u0004 no archive", "", "file_unreadable")]
     [InlineData("Name\n\"Ada\nBob\nCy", "", "file_unreadable")]
-    [InlineData("Name\nИванов", "", "charset_unknown")]
     [InlineData("Name\nAda", "columns=name:2", "invalid")]
     [InlineData("Name\nAda", "columns=age:1", "invalid")]
     [InlineData("Name\nAda", "keep=0", "invalid")]

@@ -108,7 +108,7 @@ public sealed partial class ImportPlannerTests
 
     private ImportPlan Plan(byte[] file, string query)
     {
-        var sheets = SheetReader.Read(file, new Charset(declared: null), TestContext.Current.CancellationToken);
+        var sheets = SheetReader.Read(new MemoryStream(file), charset: null, TestContext.Current.CancellationToken);
         var plan = _event.Plan(ImportEndpoints.CreateTable(sheets, ParseOptions(query), AttendeeFields.All));
         _planCount++;
         GoldenPlanFile.Verify(_planCount, _writer.Write(plan, SimulatedEvent.Secret));

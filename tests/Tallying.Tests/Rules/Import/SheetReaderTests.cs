@@ -12,6 +12,8 @@ public sealed class SheetReaderTests
     [InlineData("Name,Size\n\"Ada\nKing\",5\" disk\nBob,", "1 Name|Size", "2 Ada King|5\" disk", "3 Bob|")]
     [InlineData("Name\r\n\r\n\"Big\" Al\r\n\"\"\"Cy\"\"\n\"", "1 Name", "3 Big Al", "4 \"Cy\"")]
     [InlineData("Curie, Marie, Dr;m@example.org", "1 Curie, Marie, Dr|m@example.org")]
+    [InlineData("Name|Email\nCurie, Marie|m@example.org", "1 Name|Email", "2 Curie, Marie|m@example.org")]
+    [InlineData("\uFEFF\"Name\";Town\nZoé;Łódź", "1 Name|Town", "2 Zoé|Łódź")]
     public void Read_CsvWithQuotesOrCommasInItsCells_KeepsThemAsText(string csv, params string[] rows)
     {
         var sheet = Read(Encoding.UTF8.GetBytes(csv));
@@ -32,6 +34,13 @@ public sealed class SheetReaderTests
 
         Assert.Contains("line 3 is not closed", exception.Message, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("Name|Bus\nAda|2\nBob|3", 2)]
+    [InlineData("Name\nCafé | Bar\nBob", 1)]
+    [InlineData("Name,Buses\nAda,1|2|3\nBob,2|3", 2)]
+    public void Read_CsvWithBars_SplitsAtThemOnlyIfTheyAreItsDelimiter(string csv, int columns) =>
+        Assert.All(Read(Encoding.UTF8.GetBytes(csv)).Rows, row => Assert.Equal(columns, row.CellCount));
 
     [Fact]
     public void Read_StrictWorkbook_MarksTheSameRows()
@@ -71,7 +80,7 @@ public sealed class SheetReaderTests
     }
 
     private static Sheet Read(byte[] file) =>
-        SheetReader.Read(file, new Charset(declared: null), TestContext.Current.CancellationToken)[0];
+        SheetReader.Read(new MemoryStream(file), charset: null, TestContext.Current.CancellationToken)[0];
 
     private static byte[] ReadSample() => SampleFiles.Read("import/hidden-rows.xlsx");
 
