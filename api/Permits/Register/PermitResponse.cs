@@ -44,7 +44,7 @@ internal sealed record PermitResponse(
     public string? Locale { get; init; }
 
     /// <summary>The email that announces the end of the last term, or null if none is planned or was sent.</summary>
-    public PermitReminder? Reminder { get; init; }
+    public ExpiryReminder? Reminder { get; init; }
 
     /// <summary>Whether the check needs the code: there is no date of birth, or an ended sheet has it.</summary>
     public bool NeedsCheckCode { get; init; }

@@ -16,16 +16,16 @@ internal static class PermitReminderEndpoints
             .WithSummary("Switches reminders on or off. The `reminders` schedule sends them daily at 9:00.");
     }
 
-    private static Task<PermitRemindersResponse> GetAsync(
+    private static Task<ExpiryRemindersResponse> GetAsync(
         Caller caller,
         PermitReminderService reminders,
         CancellationToken cancellationToken
     ) => reminders.GetRemindersAsync(caller, cancellationToken);
 
-    private static Task<PermitRemindersResponse> SaveAsync(
+    private static Task<ExpiryRemindersResponse> SaveAsync(
         Caller caller,
         PermitReminderService reminders,
-        PermitReminderSettings body,
+        ExpiryReminderSettings body,
         CancellationToken cancellationToken
     ) => reminders.SavePermitRemindersAsync(caller, body, cancellationToken);
 }

@@ -148,7 +148,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
             DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
             {(permit is null ? "" : InsertPermitSql)}
             {(isTransfer ? $"DELETE FROM permit_reminder WHERE key = @key AND {WasWrittenSql};" : "")}
-            {(ManualPermits.IsKey(record.Key) ? PermitReminderSql.Plan(WasWrittenSql) : "")}
+            {(ManualPermits.IsKey(record.Key) ? PermitReminderStore.Table.Plan(WasWrittenSql) : "")}
             {(ManualPermits.IsKey(record.Key) ? replaceTerms : "")}
             """,
             new
@@ -243,7 +243,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
         var delete = new SqlStatement(
             $"""
             {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
-            {(ManualPermits.IsKey(key) ? PermitReminderSql.Drop($"r.key = @key AND {VersionMatches}") : "")}
+            {(ManualPermits.IsKey(key) ? PermitReminderStore.Table.Drop($"r.key = @key AND {VersionMatches}") : "")}
             DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit_failed_mail WHERE key = @key AND {VersionMatches};

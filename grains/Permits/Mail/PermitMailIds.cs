@@ -6,15 +6,12 @@ internal static class PermitMailIds
 {
     private const string Alert = "permit-alert-";
     private const string Report = "permit-report-";
-    private const string Reminder = "permit-reminder-";
     private const string Holder = "permit-holder-";
 
     public static string GetAlertPrefix(string key, AlertCode code) => $"{Alert}{key}-{(int)code}-";
 
     /// <summary>Returns the start of the IDs of the emails with any revision of a report.</summary>
     public static string GetReportPrefix(MonthlyReport report) => $"{Report}{report.Group.Id}-{report.Month:yyyy-MM}-";
-
-    public static string GetReminderPrefix(string key) => $"{Reminder}{key}/";
 
     public static string GetHolderPrefix(string key) => $"{Holder}{key}/";
 
@@ -32,8 +29,6 @@ internal static class PermitMailIds
 
     public static string ForDashboard(FigurePeriod week) => $"permit-dashboard-{week.From:O}-{week.To:O}";
 
-    public static string ForReminder(string key, DateOnly lastDay) => $"{GetReminderPrefix(key)}{lastDay:O}";
-
     /// <summary>Returns the dossier and the alert that an email is about, or null for any other email.</summary>
     public static (string Key, AlertCode Code)? FindAlert(string mailId) =>
         Split(mailId, Alert, '-') is [.. var key, var code, _]
@@ -45,10 +40,6 @@ internal static class PermitMailIds
         Split(mailId, Report, '-') is [.. var group, var year, var month, _]
             ? new ReportKey(string.Join('-', group), new DateOnly(ParseNumber(year), ParseNumber(month), day: 1))
             : null;
-
-    /// <summary>Returns the key of the permit that an email reminds of, or null for any other email.</summary>
-    public static string? FindReminder(string mailId) =>
-        Split(mailId, Reminder, '/') is [.. var key, _] ? string.Join('/', key) : null;
 
     /// <summary>Returns the permit and the entry in its history of an email by staff, or null for any other email.</summary>
     public static (string Key, Guid EntryId)? FindHolderMail(string mailId) =>

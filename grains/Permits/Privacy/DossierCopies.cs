@@ -21,7 +21,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
             [
                 .. alertMails,
                 .. reportMails,
-                PermitMailIds.GetReminderPrefix(key),
+                PermitReminderStore.Table.GetMailIdPrefix(key),
                 PermitMailIds.GetHolderPrefix(key),
             ],
             Webhooks = [new WebhookTrace(AlertWebhookEvents.Opened.Name, "dossier", key)],

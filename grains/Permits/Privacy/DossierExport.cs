@@ -31,7 +31,7 @@ internal static class DossierExport
         StoredDossier stored,
         ImmutableArray<PermitLookupRow> lookups,
         ImmutableArray<OfficeDetail> details,
-        ImmutableArray<PermitReminder> reminders
+        ImmutableArray<ExpiryReminder> reminders
     )
     {
         stored = WithoutFormerHoldersTerms(stored);
@@ -200,10 +200,10 @@ internal static class DossierExport
             new("comment", Translatable("Comment"), alert.Comment),
         ];
 
-    private static PersonalDataField[] DescribeReminder(PermitReminder reminder) =>
+    private static PersonalDataField[] DescribeReminder(ExpiryReminder reminder) =>
         [
             new("createdOn", Translatable("Created on"), reminder.Day),
-            new("isSent", Translatable("Email sent"), reminder.State is PermitReminderState.Sent),
+            new("isSent", Translatable("Email sent"), reminder.State is ExpiryReminderState.Sent),
         ];
 
     private static PersonalDataField[] DescribeLookup(PermitLookupRow row) =>

@@ -10,104 +10,50 @@ public sealed class PermitReminders(
     TimeProvider time
 ) : IMailReviewer
 {
-    /// <summary>Reminders go out once a day, which leaves time to undo a wrong import.</summary>
-    internal const string Cron = "0 0 9 * * *";
+    internal static string Cron { get; } = $"0 0 {ExpiryReminderRules.RunHour} * * *";
 
-    /// <summary>Any others follow on the next days.</summary>
-    private const int MaxPerRun = 10_000;
+    private ExpiryReminderSender Sender => new(store, mails, organisation, "permits/reminder", FindNoticeAsync);
 
-    public static DateOnly GetNextRunDay(DateTimeOffset now, WorkCalendar calendar) =>
-        calendar.GetLocalDate(ScheduleTimes.GetNext(Cron, now, calendar.Zone) ?? now);
+    public bool CanReview(string mailId) => PermitReminderStore.Table.FindKey(mailId) is not null;
 
-    public bool CanReview(string mailId) => PermitMailIds.FindReminder(mailId) is not null;
-
-    /// <summary>Writes a waiting reminder again from its permit, or recalls it if it has been dropped.</summary>
-    public async Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken)
-    {
-        var key = PermitMailIds.FindReminder(waiting.Mail.Id)!;
-        if (
-            !await store.IsQueuedAsync(key, waiting.RowId, cancellationToken)
-            || await register.FindAsync(key, cancellationToken) is not { Record: { Email: { } address } permit }
-        )
-        {
-            return null;
-        }
-
-        var today = calendar.GetLocalDate(time.GetUtcNow());
-        if (permit.Ends < today)
-        {
-            // Do not wait for the hourly job, which would take the missing email for a failed one.
-            await store.SettleAsync(today, cancellationToken);
-            return null;
-        }
-
-        var settings = await store.ReadSettingsAsync(cancellationToken);
-        return Compose(permit, address, settings.Instructions);
-    }
+    public Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken) =>
+        Sender.ReviewAsync(waiting, calendar.GetLocalDate(time.GetUtcNow()), cancellationToken);
 
     /// <summary>Returns the address to remind, or an empty string if the permit gets no reminder.</summary>
     internal static string GetAddress(StoredDossier stored) =>
         stored.WithdrawnAt is null && !ManualPermits.IsSampleKey(stored.Record.Key) ? stored.Record.Email ?? "" : "";
 
-    /// <summary>Returns when the reminder is due. For a short term, that is halfway through it.</summary>
-    internal static DateOnly GetDueDay(Dossier permit)
-    {
-        var ends = permit.Ends.GetValueOrDefault();
-        var length = ends.DayNumber - permit.Starts.GetValueOrDefault().DayNumber;
-        return ends.AddDays(-Math.Clamp(length / 2, 0, PermitRegister.ExpiringDays));
-    }
+    internal static DateOnly GetDueDay(Dossier permit) =>
+        ExpiryReminderRules.GetDueDay(permit.Starts.GetValueOrDefault(), permit.Ends.GetValueOrDefault());
 
     internal async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
         organisation.Current.IsEnabled(PermitsGrainModule.Product)
         && (await store.ReadSettingsAsync(cancellationToken)).IsEnabled;
 
     /// <summary>Queues the reminders that are due, and returns their number.</summary>
-    internal async Task<long> QueueDueAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    internal Task<long> QueueDueAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        Sender.QueueDueAsync(calendar.GetLocalDate(now), now, cancellationToken);
+
+    private async Task<ExpiryNotice?> FindNoticeAsync(string key, CancellationToken cancellationToken)
     {
-        var settings = await store.ReadSettingsAsync(cancellationToken);
-        if (!settings.IsEnabled)
+        var found = await register.FindAsync(key, cancellationToken);
+        if (found is not { Record: { Email: { } address, Ends: { } ends } permit })
         {
-            return 0;
+            return null;
         }
 
-        var today = calendar.GetLocalDate(now);
-        var due = await store.ListDueAsync(today, MaxPerRun, cancellationToken);
-        return await FanOut.RunAndCountAsync(due, FanOut.DefaultLimit, QueueAsync, cancellationToken);
-
-        async Task<bool> QueueAsync(string key)
-        {
-            if (await register.FindAsync(key, cancellationToken) is not { Record: { Email: { } address } permit })
-            {
-                return false;
-            }
-
-            var mail = mails.Prepare(Compose(permit, address, settings.Instructions)).Single();
-            return await store.QueueAsync(permit, mail, today, now, cancellationToken);
-        }
-    }
-
-    /// <remarks>The address is unconfirmed, so the email has nothing that opens the public check.</remarks>
-    private OutgoingMail Compose(Dossier permit, string address, string? instructions)
-    {
-        var profile = organisation.Current;
-        var language = profile.ChooseLanguage(permit.Locale);
+        var language = organisation.Current.ChooseLanguage(permit.Locale);
         var entry = ManualPermits.ToEntry(permit);
         var number = entry.Reference ?? $"{permit.Number}";
         var name = entry.Purpose is null ? number : $"{number} ({entry.Purpose})";
-        var lastDay = language.FormatLongDate(entry.Ends);
-        var mail = new MailBuilder(profile, language)
-            .AddText(language.L("Hello {name},", $"{entry.FirstName} {entry.LastName}".Trim()))
-            .AddNotice(language.L("Your permit {number} is valid up to and including {date}.", name, lastDay))
-            .AddText(
-                string.IsNullOrEmpty(instructions) ? language.L("To renew it, please contact us.") : instructions,
-                string.IsNullOrEmpty(instructions) ? language : profile.DefaultLanguage
-            )
-            .AddRemark(language.L("If you have already asked to renew it, you can ignore this email."))
-            .Build(
-                PermitMailIds.ForReminder(permit.Key, entry.Ends),
-                MailAddresses.Parse(address),
-                language.L("Your permit expires on {date}", lastDay)
-            );
-        return mail with { Mailing = "permits/reminder" };
+        var lastDay = language.FormatLongDate(ends);
+        return new(
+            ends,
+            address,
+            language,
+            $"{entry.FirstName} {entry.LastName}".Trim(),
+            language.L("Your permit expires on {date}", lastDay),
+            language.L("Your permit {number} is valid up to and including {date}.", name, lastDay)
+        );
     }
 }

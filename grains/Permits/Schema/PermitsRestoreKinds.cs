@@ -87,6 +87,11 @@ internal static class PermitsRestoreKinds
         {
             IsInferred = true,
         },
+        PermitReminderStore.Table.CreateRestoreKind(
+            "sent-permit-reminders",
+            Translatable("reminders that were already sent for permits"),
+            "later.key IN (SELECT key FROM main.permit_case)"
+        ),
         RestoreKind.FromSql(
             "removed-dossier-sources",
             Translatable("removed sources of dossiers"),
@@ -285,7 +290,7 @@ internal static class PermitsRestoreKinds
         var earlier = record.EarlierTerms.Select(term => new[] { term.Starts.DayNumber, term.Ends.DayNumber });
         await comparison.ExecuteAsync(
             $"""
-            {PermitReminderSql.Drop("r.key = @key")}
+            {PermitReminderStore.Table.Drop("r.key = @key")}
             UPDATE permit_case SET starts = @starts, ends = @ends, record = @document, version = version + 1,
               saved_at = @now, next_look = @now, import_id = NULL, imported_at = NULL
             WHERE key = @key;
@@ -351,7 +356,7 @@ internal static class PermitsRestoreKinds
         var permit = permits is [var stored] ? DossierCodec.Decode<Permit>(stored) : null;
         await comparison.ExecuteAsync(
             $"""
-            {PermitReminderSql.Drop("r.key = @key")}
+            {PermitReminderStore.Table.Drop("r.key = @key")}
             UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
               next_look = @now, import_id = NULL, imported_at = NULL
             WHERE key = @key;

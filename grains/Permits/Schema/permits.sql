@@ -224,7 +224,7 @@ CREATE INDEX permit_failed_mail_key ON permit_failed_mail (key);
 
 -- The email that tells a holder that a term ends. It is planned with the permit, even while reminders are off.
 -- ends: the term's last day. day: when the email is due or, once it is queued, when that happened.
--- state: see PermitReminderState. mail_id: its row in the table mail. Once it is sent, address and mail_id are NULL.
+-- state: see ExpiryReminderState. mail_id: its row in the table mail. Once it is sent, address and mail_id are NULL.
 CREATE TABLE permit_reminder (
   key     $key$    NOT NULL,
   ends    integer  NOT NULL,

@@ -8,7 +8,7 @@ namespace Actors.Permits;
 public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
 {
     /// <summary>How many days before its end a permit expires "soon".</summary>
-    public const int ExpiringDays = 30;
+    public const int ExpiringDays = ExpiryReminderRules.LeadDays;
 
     /// <summary>A SQL condition for a row of <c>permit_case</c> that has a term on <c>@today</c>.</summary>
     internal const string CoversTodaySql = """

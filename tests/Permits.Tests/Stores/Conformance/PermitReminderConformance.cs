@@ -95,10 +95,10 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
 
         await SaveAsync(Expiring with { Ends = Today.AddDays(19) });
         Assert.Equal(0, await RunAsync());
-        Assert.Equal(PermitReminderState.Sent, await FindStateAsync());
+        Assert.Equal(ExpiryReminderState.Sent, await FindStateAsync());
 
         await SaveAsync(Renewed);
-        Assert.Equal(PermitReminderState.Planned, await FindStateAsync());
+        Assert.Equal(ExpiryReminderState.Planned, await FindStateAsync());
         Assert.Equal(1, await RunAsync(daysLater: 355));
         Assert.Equal(2, (await Reminders.ListHistoryAsync(Key, Cancellation)).Length);
 
@@ -157,7 +157,7 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
         await QueueAsync();
         await Mails.MarkFailedAsync(Assert.Single(await ClaimMailsAsync()).Id, "550", retryAt: null, Cancellation);
         await SaveAsync(Expiring with { Purpose = "Parking" });
-        Assert.Equal(PermitReminderState.Failed, await FindStateAsync());
+        Assert.Equal(ExpiryReminderState.Failed, await FindStateAsync());
         Assert.Equal(0, await RunAsync());
 
         await SaveAsync(Expiring with { Email = "lamb@example.org" });
@@ -195,7 +195,7 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     private ValueTask<ImmutableArray<QueuedMail>> ClaimMailsAsync() =>
         Mails.ClaimDueAsync(PermitSample.Noon, PermitSample.Noon.AddMinutes(1), 10, lastMailing: "", Cancellation);
 
-    private async Task<PermitReminderState?> FindStateAsync() =>
+    private async Task<ExpiryReminderState?> FindStateAsync() =>
         (await Reminders.FindCurrentAsync([Key], Today, Cancellation)).GetValueOrDefault(Key)?.State;
 
     private async Task SaveAsync(PermitEntry entry, string key = Key, bool isWithdrawn = false)

@@ -137,6 +137,6 @@ internal sealed class PermitsFacts : ModuleFacts
             permit_merged
             permit_alert permit_expired permit_failed_mail permit_lookup permit_report permit_run
             permit_source_cursor permit_source_reading state:permit-undo-intent state:schedule
-            permit_reminder permit_reminder_setting
+            permit_reminder_setting
             """;
 }

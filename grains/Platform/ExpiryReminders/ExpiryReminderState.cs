@@ -1,8 +1,8 @@
-namespace Actors.Permits;
+namespace Actors;
 
 /// <summary>How far a reminder has got.</summary>
 /// <remarks>The values are persisted, and copied from the mail queue.</remarks>
-public enum PermitReminderState
+public enum ExpiryReminderState
 {
     Planned = 0,
     Queued = MailState.Queued,
