@@ -9,6 +9,9 @@ public enum FieldContent
     Surname,
     Email,
 
+    /// <summary>An address that stands in for a missing <see cref="Email"/>, as a buyer's does.</summary>
+    OtherEmail,
+
     /// <summary>The surname or the whole name of a person, or the name of an organisation.</summary>
     Holder,
     HolderGivenName,

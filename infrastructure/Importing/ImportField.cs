@@ -24,6 +24,14 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// </summary>
     public bool IsSecret { get; init; }
 
+    /// <summary>Whether the field is a number that names something, and so has no decimals or thousands.</summary>
+    public bool IsIdentifier { get; init; }
+
+    public bool IsCount { get; init; }
+
+    /// <summary>Whether the field is a last day, for which a word such as "never" means that there is none.</summary>
+    public bool IsEnd { get; init; }
+
     /// <summary>Whether the field's values are not stored, but say which rows are valid.</summary>
     public bool IsStatus { get; init; }
 

@@ -75,6 +75,9 @@ public sealed partial record ImportTable(
     /// <summary>The column of the field that is a secret, or 0 if there is none.</summary>
     public int SecretColumn => Columns.FirstOrDefault(column => column.Key.IsSecret).Value;
 
+    /// <summary>What <see cref="CellFormats"/> reads in place of a cell, by field and cell.</summary>
+    internal Dictionary<ImportField, Dictionary<string, string>> Respellings { get; init; } = [];
+
     private int KnownHeaderCount => RecognisedColumns.Values.Count(column => column > 0);
 
     private int MappedCount => Columns.Values.Count(column => column > 0);
@@ -84,30 +87,34 @@ public sealed partial record ImportTable(
     /// the order. To read such dates, <see cref="Dates"/> must say whether the day or the month comes first.
     /// </summary>
     public string? AmbiguousDateExample =>
-        WithDetectedDateOrder().Dates == Dates ? YearLastDates.FirstOrDefault()?.Value : null;
+        WithDetectedDateOrder().Dates == Dates ? DatesThatNeedOrder.FirstOrDefault() : null;
 
-    private IEnumerable<Match> YearLastDates =>
+    private IEnumerable<string> DatesThatNeedOrder =>
         Columns
             .Where(column => column.Key.IsDate && column.Value > 0)
             .SelectMany(column => Rows.Select(row => row[column.Value]))
             .Distinct(StringComparer.Ordinal)
-            .Select(text => YearLastDateRegex().Match(text))
-            .Where(date => date.Success);
+            .Select(FormattedNumbers.Unwrap)
+            .Where(WrittenDates.NeedsOrder);
 
     /// <summary>Takes an unknown order from dates such as 30/06/2027, unless they contradict each other.</summary>
     public ImportTable WithDetectedDateOrder()
     {
-        return (Dates, HasDayIn("first"), HasDayIn("second")) switch
+        if (Dates is not DateOrder.Unknown)
         {
-            (DateOrder.Unknown, true, false) => this with { Dates = DateOrder.DayFirst },
-            (DateOrder.Unknown, false, true) => this with { Dates = DateOrder.MonthFirst },
+            return this;
+        }
+
+        var dates = DatesThatNeedOrder.ToList();
+        return (FitsAll(DateOrder.DayFirst), FitsAll(DateOrder.MonthFirst)) switch
+        {
+            (true, false) => this with { Dates = DateOrder.DayFirst },
+            (false, true) => this with { Dates = DateOrder.MonthFirst },
             _ => this,
         };
 
-        bool HasDayIn(string part) =>
-            YearLastDates.Any(date =>
-                int.TryParse(date.Groups[part].ValueSpan, CultureInfo.InvariantCulture, out var number) && number > 12
-            );
+        bool FitsAll(DateOrder order) =>
+            dates.TrueForAll(date => WrittenDates.Read(date, order, WrittenDates.EndOfCentury).Day is not null);
     }
 
     /// <summary>
@@ -158,18 +165,22 @@ public sealed partial record ImportTable(
     /// <summary>Returns whether a cell is empty, or holds what databases export for a missing value.</summary>
     public static bool IsBlank(string cell) => CellKinds.IsBlank(cell);
 
-    /// <summary>Parses a whole number from 0 to a limit, such as "3", "3,00" or "1 000", or returns null.</summary>
-    public static int? ReadCount(string cell, int max) =>
-        ThousandsSpaceRegex().Replace(TypedCode.Normalize(cell), "${digits}").Split('.', ',')
-            is ([_] or [_, "0" or "00"])
-                and [var digits, ..]
-        && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
-        && count <= max
-            ? count
-            : null;
+    /// <summary>Returns a cell without the format that <see cref="CellFormats"/> found. A secret stays exact.</summary>
+    public string GetCell(SheetRow row, ImportField field)
+    {
+        if (field.IsSecret)
+        {
+            return row.GetExactText(Columns[field]);
+        }
 
-    public string GetCell(SheetRow row, ImportField field) =>
-        field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
+        var cell = row[Columns[field]];
+        return Respellings.TryGetValue(field, out var cells) ? cells.GetValueOrDefault(cell, cell) : cell;
+    }
+
+    /// <summary>Reads a date in the order that <see cref="Dates"/> gives.</summary>
+    /// <param name="latest">The latest day that a year of two digits can mean.</param>
+    public WrittenDate ReadDate(SheetRow row, ImportField field, DateOnly latest) =>
+        WrittenDates.Read(GetCell(row, field), Dates, latest);
 
     /// <summary>
     /// Checks a row for oversized or extra cells and rounded numbers. Returns the error, or null if the row is valid.
@@ -200,47 +211,6 @@ public sealed partial record ImportTable(
         }
 
         return null;
-    }
-
-    /// <summary>
-    /// Parses a date with an optional time. The date must begin with the year or follow <see cref="Dates"/>. For an
-    /// empty cell, returns true and sets <paramref name="time"/> to null.
-    /// </summary>
-    /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
-    public bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
-    {
-        if (text.Length == 0)
-        {
-            time = null;
-            return true;
-        }
-
-        if (Dates is not DateOrder.Unknown && YearLastDateRegex().Match(text) is { Success: true, Groups: var parts })
-        {
-            var (month, day) =
-                Dates is DateOrder.DayFirst ? (parts["second"], parts["first"]) : (parts["first"], parts["second"]);
-            var century = parts["year"].Length == 2 ? "20" : "";
-            text = $"{century}{parts["year"]}-{month}-{day} {parts["time"]}".Trim();
-        }
-
-        var isRead = Times.TryParse(
-            text.Replace('/', '-'),
-            zone,
-            out time,
-            "yyyy-M-d",
-            "yyyy-M-d H:mm",
-            "yyyy-M-d H:mm:ss",
-            "yyyy-M-d h:mm tt",
-            "yyyy-M-d h:mm:ss tt",
-            "yyyy-M-d H'H'mm",
-            "yyyy-M-d H'H'"
-        );
-        if (isEnd && time is { Year: < 9999 } start && !text.AsSpan().ContainsAny(" Tt"))
-        {
-            time = zone.ToInstant(zone.ToLocalTime(start).Date.AddDays(1));
-        }
-
-        return isRead;
     }
 
     private static ImportTable Create(Sheet sheet, IReadOnlyList<ImportField> fields, int? chosenLine)
@@ -303,12 +273,25 @@ public sealed partial record ImportTable(
             field => field,
             field =>
                 s_normalizedHeaders
-                    .GetOrAdd(field, static known => [.. known.GetKnownHeaders().Select(NormalizeHeader)])
+                    .GetOrAdd(field, static known => ListHeaderKeys(known))
                     .Select(key => keys.IndexOf(key) + 1)
                     .Concat(field.HeaderRules.Select(rule => headers.FindIndex(rule) + 1))
                     .FirstOrDefault(column => field.SharesColumn ? column > 0 : taken.Add(column))
         );
     }
+
+    /// <summary>Includes the headers without spaces, because "datedenaissance" cannot lose its article.</summary>
+    private static string[] ListHeaderKeys(ImportField field) =>
+        [
+            .. field
+                .GetKnownHeaders()
+                .SelectMany(header => (string[])[header, header.Replace(" ", "", StringComparison.Ordinal)])
+                .Select(NormalizeHeader)
+                .Distinct(StringComparer.Ordinal),
+        ];
+
+    /// <summary>Puts spaces between the words of "ticket_number" and "TicketNumber".</summary>
+    internal static string SeparateWords(string header) => HiddenSpaceRegex().Replace(header, "${before} ${after}");
 
     /// <summary>
     /// Normalizes a header, so that "N° de billet" matches "Numéro billet", "Ticket #" matches "Ticket number", and
@@ -316,7 +299,7 @@ public sealed partial record ImportTable(
     /// </summary>
     internal static string NormalizeHeader(string name)
     {
-        var withNumberWord = NumberSynonymsRegex().Replace(ColumnText.Truncate(name), " no ");
+        var withNumberWord = NumberSynonymsRegex().Replace(SeparateWords(ColumnText.Truncate(name)), " no ");
         var withoutArticles = FrenchArticlesRegex().Replace(withNumberWord, "");
         if (string.IsNullOrWhiteSpace(withoutArticles))
         {
@@ -336,7 +319,7 @@ public sealed partial record ImportTable(
     private static partial Regex EmailSynonymsRegex();
 
     [GeneratedRegex(
-        @"#|\bn[°º]|\b(number|num[ée]ro)\b",
+        @"#|\bn[°º]|number|num[ée]ro",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
     )]
     private static partial Regex NumberSynonymsRegex();
@@ -347,14 +330,8 @@ public sealed partial record ImportTable(
     )]
     private static partial Regex FrenchArticlesRegex();
 
-    [GeneratedRegex(
-        @"^(?<first>\d\d?)[-/.](?<second>\d\d?)[-/.](?<year>\d{4}|\d\d)(,? (à )?(?<time>.+))?$",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
-    )]
-    private static partial Regex YearLastDateRegex();
-
-    [GeneratedRegex(@"[\s'’](?<digits>\d{3})\b", RegexOptions.NonBacktracking)]
-    private static partial Regex ThousandsSpaceRegex();
+    [GeneratedRegex(@"(?<before>\p{Ll})(?<after>\p{Lu})|_", RegexOptions.NonBacktracking)]
+    private static partial Regex HiddenSpaceRegex();
 
     [GeneratedRegex(@"^\d(\d*[Ee]\+|[.,]\d*[Ee]\+?)\d+$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex ScientificNotationRegex();

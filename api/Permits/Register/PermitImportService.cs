@@ -183,10 +183,7 @@ internal sealed class PermitImportService(
             .ReadManualAsync(cancellationToken)
             .Select(KnownPermit.From)
             .ToListAsync(cancellationToken);
-        var numbers = table.Rows.Select(row =>
-            PermitRequestRules.ParseNumber(table.GetCell(row, PermitColumns.Number))
-        );
-        var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
+        var sourceNumbers = await register.FindSourceNumbersAsync(PermitCells.ListNumbers(table), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
         var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today);
 

@@ -56,11 +56,12 @@ public static class ImportEndpoints
         // Columns that no header names are only guessed. Do not mix those guesses with the caller's own mapping.
         var mapped = Split(query.Columns).Select(ParseMapping).ToList();
         var replacesGuesses = mapped.Exists(pair => table.HeaderLine == 0 || pair.Key.IsPartOfName);
+        var kept = Split(query.Keep).Select(text => ParseColumn("keep", text)).ToImmutableSortedSet();
         var configured = table with
         {
-            Columns = replacesGuesses ? table.RecognisedColumns.SetItems(mapped) : table.ApplyChosen(mapped),
+            Columns = replacesGuesses ? table.RecognisedColumns.SetItems(mapped) : table.ApplyChosen(mapped, kept),
             GuessedHolderColumn = mapped.Exists(pair => pair.Key.NamesHolder) ? 0 : table.GuessedHolderColumn,
-            MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
+            MetadataColumns = kept,
             LeftOut = string.IsNullOrEmpty(query.LeaveOut) ? null : ParseFilter(query.LeaveOut),
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
             Answers = table.Answers.SetItems(Split(query.Answers).Select(ParseAnswer)),

@@ -51,7 +51,10 @@ public static class PermitColumns
         "email",
         Translatable("Email"),
         "email, email address, holder email, courriel, adresse e-mail, adresse mail, adresse électronique, mail, mél"
-    );
+    )
+    {
+        Content = FieldContent.Email,
+    };
 
     public static readonly ImportField Locale = new(
         "locale",
@@ -82,6 +85,7 @@ public static class PermitColumns
     )
     {
         Content = FieldContent.LastDay,
+        IsEnd = true,
     };
 
     public static readonly ImportField Number = new(
@@ -92,6 +96,7 @@ public static class PermitColumns
             + "permit_number, licence_number, license_number, genehmigungsnummer, aktenzeichen"
     )
     {
+        IsIdentifier = true,
         AllowsQualifier = true,
     };
 
@@ -108,16 +113,19 @@ public static class PermitColumns
         "siret",
         Translatable("SIRET number"),
         "siret, n° siret, siret employeur, employer siret"
-    );
+    )
+    {
+        IsIdentifier = true,
+    };
 
     public static readonly ImportField Reference = new(
         "reference",
         Translatable("Internal reference"),
         "reference, ref"
-    );
-
-    /// <summary>How far ahead a permit's last day can be if its year has two digits.</summary>
-    private const int MaxYearsAhead = 50;
+    )
+    {
+        IsIdentifier = true,
+    };
 
     public static IReadOnlyList<ImportField> All { get; } =
     [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference, Email, Locale];
@@ -128,24 +136,19 @@ public static class PermitColumns
         var numberText = table.GetCell(row, Number);
         var number = PermitRequestRules.ParseNumber(numberText);
 
-        // An unreadable date must be refused, and not be taken for an empty cell.
-        var birthText = table.GetCell(row, BirthDate);
-        var birthDate = WrittenDates.Parse(birthText, table.Dates, today.Year) ?? DateOnly.MinValue;
-
         // A person whose surname is missing must not get the name of an employer.
         var isPerson = table.GetCell(row, LastName).Length > 0 || table.GetCell(row, FirstName).Length > 0;
-        var latestStartYear = today.Year + PermitRequestRules.UsualYearsAhead;
         var email = table.GetCell(row, Email);
         return new PermitRequest
         {
             Number = number,
             FirstName = table.GetCell(row, FirstName),
             LastName = table.GetCell(row, isPerson ? LastName : Organisation),
-            BirthDate = birthText.Length == 0 ? null : birthDate,
+            BirthDate = PermitCells.ReadDate(table, row, BirthDate, today).Day,
             Email = PermitRequestRules.IsValidEmail(email) ? email : null,
             Locale = Languages.FindByTagOrName(table.GetCell(row, Locale))?.Code,
-            Starts = WrittenDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
-            Ends = WrittenDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
+            Starts = PermitCells.ReadDate(table, row, Starts, today).Day,
+            Ends = PermitCells.ReadDate(table, row, Ends, today).Day,
             Purpose = table.GetCell(row, Purpose),
             Details = DetailColumns.Read(table, row),
             Siret = table.GetCell(row, Siret),

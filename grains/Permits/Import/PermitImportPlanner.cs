@@ -60,10 +60,6 @@ public sealed class PermitImportPlanner
         "email_ignored",
         Translatable("The email address is not valid, so it is left out.")
     );
-    private static readonly ImportProblem s_dateOrderUnknown = new(
-        "date_order_unknown",
-        Translatable("Choose whether the day or the month comes first in the dates.")
-    );
 
     /// <summary>The lines of each permit. A permit without a number is identified by its values.</summary>
     private readonly Dictionary<(long? Number, PermitEntry? Entry), List<(int Line, PermitEntry Entry)>> _lines = [];
@@ -98,6 +94,7 @@ public sealed class PermitImportPlanner
     )
     {
         var questions = new QuestionList(table);
+        table = PermitCells.Resolve(table, stored, questions);
         var planner = new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today);
         return new PermitImportPlan(planner.PlanRows(stored, retiredLines, questions), questions.Questions);
     }
@@ -125,6 +122,7 @@ public sealed class PermitImportPlanner
             );
         }
 
+        plan = UnreadableNumbers.Ask(plan, _table, questions);
         var corrections = PermitCorrections.Ask(plan, stored, questions);
         var combined = PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);
@@ -218,7 +216,7 @@ public sealed class PermitImportPlanner
         var known = _matcher.Find(request.Number, entry, permit => IsTakenByAnother(permit, entry));
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
-        var born = request.BirthDate > DateOnly.MinValue ? $"{request.BirthDate:O}" : null;
+        var born = $"{request.BirthDate:O}";
         var details = ImportRow.JoinDetails($"{number}", entry.Reference, born, period);
         var row = new ImportRow(source, $"{entry.FirstName} {entry.LastName}".Trim(), details, ImportOutcome.New);
 
@@ -274,17 +272,14 @@ public sealed class PermitImportPlanner
 
     private ImportProblem? Validate(SheetRow source, PermitRequest request)
     {
-        var problem = _table.Validate(source, PermitColumns.Number, PermitColumns.Siret);
+        var problem = _table.Validate(source, PermitColumns.Number, PermitColumns.Siret)
+            ?? PermitCells.FindDateProblem(_table, source, _today);
         if (problem is not null || request.FindError(_today) is not { } error)
         {
             return problem;
         }
 
-        var needsOrder =
-            _table.Dates is DateOrder.Unknown
-            && PermitColumns.Read(_table with { Dates = DateOrder.DayFirst }, source, _today).ToEntry()
-                != request.ToEntry();
-        return needsOrder ? s_dateOrderUnknown : new ImportProblem("invalid", error.Text);
+        return new ImportProblem("invalid", error.Text);
     }
 
     /// <summary>Reserves a permit's term for a line, unless it belongs to another person or an earlier line.</summary>

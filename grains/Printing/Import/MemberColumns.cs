@@ -25,6 +25,7 @@ public static class MemberColumns
             MemberNumberHeaders.IsOfAnyCard,
             MemberNumberHeaders.IsBareNumber,
         ],
+        IsIdentifier = true,
     };
 
     public static readonly ImportField StudentNumber = new(
@@ -34,6 +35,7 @@ public static class MemberColumns
     )
     {
         HeaderRules = [MemberNumberHeaders.IsOfStudent],
+        IsIdentifier = true,
     };
 
     public static readonly ImportField Group = new(
@@ -65,6 +67,7 @@ public static class MemberColumns
     )
     {
         HeaderRules = [MemberTermsHeaders.IsEndOfMembership],
+        IsEnd = true,
         CanBeEmptied = true,
     };
 
@@ -75,12 +78,14 @@ public static class MemberColumns
     )
     {
         HeaderRules = [MemberTermsHeaders.IsMonthlyLimit],
+        IsCount = true,
         CanBeEmptied = true,
     };
 
     public static readonly ImportField DailyLimit = new("dailySheets", Translatable("Sheets a day"), "dailySheets")
     {
         HeaderRules = [MemberTermsHeaders.IsDailyLimit],
+        IsCount = true,
         CanBeEmptied = true,
     };
 

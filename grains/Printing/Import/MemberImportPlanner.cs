@@ -9,11 +9,12 @@ public static class MemberImportPlanner
     {
         var questions = new QuestionList(table);
         var matcher = new MemberMatcher(known.Members);
+        table = new CellFormats(table, questions, matcher.ListNumbers) { RepairsStored = true }.Resolve();
         var groups = new ImportedGroups(known.Groups);
         var reader = new MemberTermsReader(table, groups, today);
         var rows = ValidateRows(table, questions, matcher, reader);
         var members = rows.Where(row => row.Outcome is ImportOutcome.New)
-            .ToDictionary(row => row.Source.Line, row => matcher.Respell(ReadMember(table, row.Source, matcher)));
+            .ToDictionary(row => row.Source.Line, row => matcher.Respell(ReadMember(table, row.Source)));
         var conflicts = matcher.FindConflicts(members, questions);
         var sources = rows.ToDictionary(row => row.Source.Line, row => row.Source);
         foreach (var line in members.Keys.Except(conflicts.Keys).ToList())
@@ -87,7 +88,7 @@ public static class MemberImportPlanner
             }
 
             var problem = conflicts.GetValueOrDefault(row.Source.Line);
-            var values = ReadMember(table, row.Source, matcher);
+            var values = ReadMember(table, row.Source);
             var holder = matcher.Find(values);
 
             // A row that gives a member's number to another person does not keep that member on the list.
@@ -184,7 +185,7 @@ public static class MemberImportPlanner
         var rows = new List<ImportRow>();
         foreach (var row in table.Rows)
         {
-            var (surname, union, student) = ReadMember(table, row, matcher);
+            var (surname, union, student) = ReadMember(table, row);
             var result = new ImportRow(row, surname, ImportRow.JoinDetails(union, student), ImportOutcome.New);
             var status = screening.GetStatus(row);
             if (status is not RowStatus.Valid)
@@ -255,7 +256,7 @@ public static class MemberImportPlanner
             table.Columns[MemberColumns.StudentNumber] > 0 ? member.StudentNumber : old.StudentNumber
         );
 
-    private static NewMember ReadMember(ImportTable table, SheetRow row, MemberMatcher matcher)
+    private static NewMember ReadMember(ImportTable table, SheetRow row)
     {
         return new(
             MemberRules.Normalize(table.GetCell(row, MemberColumns.Surname)),
@@ -264,7 +265,7 @@ public static class MemberImportPlanner
         );
 
         string? ReadNumber(ImportField field) =>
-            table.GetCell(row, field) is [_, ..] text ? matcher.Unformat(MemberRules.NormalizeNumber(text)!) : null;
+            table.GetCell(row, field) is [_, ..] text ? MemberRules.NormalizeNumber(text) : null;
     }
 
     private sealed record PlannedMember(NewMember Identity, StoredTerms Terms);

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Actors.Importing;
 
 namespace Actors.Printing;
@@ -7,20 +6,13 @@ namespace Actors.Printing;
 /// Finds the existing members whom the rows of an import replace. A row inherits that member's files and history, so it
 /// must be about the same person.
 /// </summary>
-internal sealed partial class MemberMatcher(IReadOnlyList<PrintOwner> known)
+internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
 {
     private const string SamePerson = "same";
     private const string OtherPerson = "other";
 
-    private readonly ILookup<string?, PrintOwner> _byUnionNumber = known.ToLookup(
-        old => MemberDirectory.NormalizeNumber(old.UnionNumber),
-        StringComparer.Ordinal
-    );
-
-    private readonly ILookup<string?, PrintOwner> _byStudentNumber = known.ToLookup(
-        old => MemberDirectory.NormalizeNumber(old.StudentNumber),
-        StringComparer.Ordinal
-    );
+    private readonly MemberNumbers _unionNumbers = new(known, old => old.UnionNumber);
+    private readonly MemberNumbers _studentNumbers = new(known, old => old.StudentNumber);
 
     public PrintOwner? Find(NewMember row) => FindByUnionNumber(row) ?? FindByStudentNumber(row);
 
@@ -28,31 +20,12 @@ internal sealed partial class MemberMatcher(IReadOnlyList<PrintOwner> known)
     public NewMember Respell(NewMember row) =>
         new(
             row.Surname,
-            FindByUnionNumber(row)?.UnionNumber ?? row.UnionNumber,
-            FindByStudentNumber(row)?.StudentNumber ?? row.StudentNumber
+            _unionNumbers.Respell(row.UnionNumber, row.Surname),
+            _studentNumbers.Respell(row.StudentNumber, row.Surname)
         );
 
-    /// <summary>Returns a number without what a spreadsheet's format has added, as in 10041.0 and 10,041.</summary>
-    /// <remarks>Some cards do have grouped digits, so those are joined only if that gives a member's number.</remarks>
-    public string Unformat(string number)
-    {
-        if (!number.AsSpan().ContainsAny('.', ',') || IsKnown(number))
-        {
-            return number;
-        }
-
-        if (DecimalRegex().IsMatch(number))
-        {
-            return number.Split('.', ',')[0];
-        }
-
-        var joined = string.Concat(number.Where(char.IsAsciiDigit));
-        return GroupedRegex().IsMatch(number) && IsKnown(joined) ? joined : number;
-
-        bool IsKnown(string text) =>
-            _byUnionNumber.Contains(MemberDirectory.NormalizeNumber(text))
-            || _byStudentNumber.Contains(MemberDirectory.NormalizeNumber(text));
-    }
+    public IEnumerable<string> ListNumbers(ImportField field) =>
+        (field == MemberColumns.UnionNumber ? _unionNumbers : _studentNumbers).All;
 
     /// <summary>Returns a row's numbers in a form that is the same for all their spellings.</summary>
     public (string? Union, string? Student) GetNumberKeys(NewMember row) =>
@@ -169,29 +142,9 @@ internal sealed partial class MemberMatcher(IReadOnlyList<PrintOwner> known)
         return renamed.Where((_, index) => answers[index] != SamePerson);
     }
 
-    /// <summary>Treats 7 as 007. If print-api's route stored both, the surname decides, then the spelling.</summary>
-    private static PrintOwner? Match(
-        ILookup<string?, PrintOwner> members,
-        string? number,
-        string surname,
-        Func<PrintOwner, string?> getNumber
-    )
-    {
-        var similar = number is null ? [] : members[MemberDirectory.NormalizeNumber(number)].ToList();
-        return similar.MaxBy(old => (NameKey.AreSame(old.Surname, surname), getNumber(old) == number));
-    }
+    private PrintOwner? FindByUnionNumber(NewMember row) => _unionNumbers.Find(row.UnionNumber, row.Surname);
 
-    [GeneratedRegex(@"^\d+[.,]00?$", RegexOptions.NonBacktracking)]
-    private static partial Regex DecimalRegex();
-
-    [GeneratedRegex(@"^\d{1,3}([.,]\d{3})+$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
-    private static partial Regex GroupedRegex();
-
-    private PrintOwner? FindByUnionNumber(NewMember row) =>
-        Match(_byUnionNumber, row.UnionNumber, row.Surname, old => old.UnionNumber);
-
-    private PrintOwner? FindByStudentNumber(NewMember row) =>
-        Match(_byStudentNumber, row.StudentNumber, row.Surname, old => old.StudentNumber);
+    private PrintOwner? FindByStudentNumber(NewMember row) => _studentNumbers.Find(row.StudentNumber, row.Surname);
 
     private sealed record Rename(int Line, PrintOwner Member, string Surname)
     {

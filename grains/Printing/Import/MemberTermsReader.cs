@@ -14,19 +14,6 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     private static readonly ImportField[] s_limits = [MemberColumns.MonthlyLimit, MemberColumns.DailyLimit];
     private static readonly ImportField[] s_fields = [MemberColumns.Group, MemberColumns.LastDay, .. s_limits];
 
-    private static readonly string[] s_endlessWords = Array.ConvertAll(
-        (
-            "never, unlimited, indefinite, permanent, lifetime, no expiry, jamais, illimité, illimitée, aucune, nie, "
-            + "unbefristet, unbegrenzt, nunca, indefinido, indefinida, бессрочно, бессрочный, غير محدد"
-        ).Split(','),
-        NameKey.From
-    );
-
-    /// <summary>The limits whose column has a number that consists of digits only.</summary>
-    private readonly ImportField[] _withoutDecimals = Array.FindAll(s_limits, limit =>
-        table.Rows.Any(row => table.GetCell(row, limit) is [_, ..] cell && cell.All(char.IsAsciiDigit))
-    );
-
     public bool HasColumns => Array.Exists(s_fields, Has);
 
     /// <summary>Returns why one of a row's cells cannot be read, or null.</summary>
@@ -49,16 +36,7 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
             return new("too_long", Translatable("A value is longer than {max} characters.", GroupName.MaxLength));
         }
 
-        if (GetLastDayText(row) is not { } text || ParseDay(text) is not null)
-        {
-            return null;
-        }
-
-        return
-            table.Dates is DateOrder.Unknown
-            && (ParseDay(text, DateOrder.DayFirst) ?? ParseDay(text, DateOrder.MonthFirst)) is not null
-            ? new("date_order_unknown", Translatable("Choose whether the day or the month comes first in the dates."))
-            : new("date_invalid", Translatable("“{value}” is not a date. Write the last day like 2027-12-31.", text));
+        return ReadDate(row).Fault.ToProblem(table.GetCell(row, MemberColumns.LastDay));
     }
 
     /// <summary>Returns why a row's group cannot be created, or null. Call it only for rows that are imported.</summary>
@@ -144,40 +122,13 @@ internal sealed class MemberTermsReader(ImportTable table, ImportedGroups groups
     private string? GetText(SheetRow row, ImportField field) =>
         table.GetCell(row, field) is var cell && ImportTable.IsBlank(cell) ? null : cell;
 
-    private string? GetLastDayText(SheetRow row) =>
-        GetText(row, MemberColumns.LastDay) is { } text && !s_endlessWords.Contains(NameKey.From(text)) ? text : null;
-
-    private int? ReadLimit(SheetRow row, ImportField field)
-    {
-        if (GetText(row, field) is not { } cell)
-        {
-            return null;
-        }
-
-        // 1.200 can only be twelve hundred sheets, but 1.000 is one sheet in a column that has three decimals.
-        var hasThousands =
-            cell.Split('.', ',') is [[>= '1' and <= '9', ..] and { Length: <= 3 }, { Length: 3 } last]
-            && (last != "000" || _withoutDecimals.Contains(field));
-        return ImportTable.ReadCount(hasThousands ? cell.Remove(cell.Length - 4, 1) : cell, MemberTerms.MaxSheets);
-    }
+    private int? ReadLimit(SheetRow row, ImportField field) =>
+        GetText(row, field) is { } cell ? FormattedNumbers.ReadCount(cell, MemberTerms.MaxSheets) : null;
 
     private long? ReadGroup(SheetRow row) => GetText(row, MemberColumns.Group) is { } name ? groups.GetId(name) : null;
 
-    private DateOnly? ReadLastDay(SheetRow row) =>
-        GetLastDayText(row) is { } text && ParseDay(text) is { Year: <= MaxYear } day ? day : null;
+    private DateOnly? ReadLastDay(SheetRow row) => ReadDate(row).Day is { Year: <= MaxYear } day ? day : null;
 
-    /// <summary>A date such as 01/01/2028 needs no order.</summary>
-    private DateOnly? ParseDay(string text)
-    {
-        if (table.Dates is not DateOrder.Unknown)
-        {
-            return ParseDay(text, table.Dates);
-        }
-
-        var dayFirst = ParseDay(text, DateOrder.DayFirst);
-        return dayFirst == ParseDay(text, DateOrder.MonthFirst) ? dayFirst : null;
-    }
-
-    private DateOnly? ParseDay(string text, DateOrder order) =>
-        WrittenDates.Parse(text, order, today.Year + MaxYearsAhead) ?? WrittenDates.ParseNumber(text);
+    private WrittenDate ReadDate(SheetRow row) =>
+        table.ReadDate(row, MemberColumns.LastDay, today.AddYears(MaxYearsAhead));
 }

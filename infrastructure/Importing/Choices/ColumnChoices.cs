@@ -18,15 +18,22 @@ public static class ColumnChoices
     }
 
     /// <summary>Applies columns that were chosen for a script or an earlier file.</summary>
-    /// <remarks>A proposed holder gives way to a chosen one, so that a list keeps naming the same holders.</remarks>
+    /// <remarks>
+    /// A proposed holder gives way to a chosen one, so that a list keeps naming the same holders. A proposed address
+    /// gives way to any other use of its column.
+    /// </remarks>
+    /// <param name="kept">The columns to store as extra details.</param>
     public static ImmutableDictionary<ImportField, int> ApplyChosen(
         this ImportTable table,
-        IReadOnlyCollection<KeyValuePair<ImportField, int>> chosen
+        IReadOnlyCollection<KeyValuePair<ImportField, int>> chosen,
+        IEnumerable<int> kept
     )
     {
         var choosesHolder = chosen.Any(pair => pair.Key.NamesHolder);
+        var used = chosen.Select(pair => pair.Value).Concat(kept).ToHashSet();
         var withoutProposals = table.RecognisedColumns.Where(pair =>
-            choosesHolder && pair.Key.Content is FieldContent.Holder or FieldContent.HolderGivenName
+            (choosesHolder && pair.Key.Content is FieldContent.Holder or FieldContent.HolderGivenName)
+            || (pair.Key.Content is FieldContent.Email && used.Contains(table.Columns[pair.Key]))
         );
         return table.Columns.SetItems(withoutProposals).SetItems(chosen);
     }

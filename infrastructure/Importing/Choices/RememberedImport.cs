@@ -83,10 +83,11 @@ public sealed record RememberedImport(
             )
             .Where(pair => Fits(pair.column, table.Columns[pair.field]))
             .ToDictionary(pair => pair.field, pair => Locate(pair.column.Chosen));
+        var kept = Kept.Select(Locate).Where(column => column > 0).ToImmutableSortedSet();
         var recalled = table with
         {
-            Columns = table.ApplyChosen(columns),
-            MetadataColumns = [.. Kept.Select(Locate).Where(column => column > 0)],
+            Columns = table.ApplyChosen(columns, kept),
+            MetadataColumns = kept,
             LeftOut = LeftOut?.ToFilter(table, Locate(LeftOut.Column)),
             Answers = Answers
                 .Where(answer => isInPlace || answer.Key.StartsWith(TypeQuestionPrefix, StringComparison.Ordinal))

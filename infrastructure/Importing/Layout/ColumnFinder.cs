@@ -39,8 +39,7 @@ internal sealed class ColumnFinder
         var names = FindNames();
         var holder = FindHolder();
         var period = FindPeriod();
-        var email =
-            _free.Count == _headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : Get(FieldContent.Email);
+        var email = FindEmail();
         return Recognised.ToImmutableDictionary(
             pair => pair.Key,
             pair =>
@@ -81,6 +80,19 @@ internal sealed class ColumnFinder
     {
         var hasOrganisation = Recognised.Any(pair => pair.Value > 0 && pair.Key.ReplacesName);
         return Lacks(FieldContent.Holder) && !hasOrganisation ? HolderFinder.Find(_free.Select(GetValues)) : (0, 0);
+    }
+
+    private int FindEmail()
+    {
+        if (!Lacks(FieldContent.Email) || Get(FieldContent.OtherEmail) > 0)
+        {
+            return Get(FieldContent.Email);
+        }
+
+        // Without any known header, nothing suggests that the addresses are someone else's.
+        var mostlyFilled = _free.Count == _headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : 0;
+        var addresses = _free.Where(column => EmailFinder.HoldsAddresses(_rows, column));
+        return mostlyFilled > 0 ? mostlyFilled : EmailFinder.Find(addresses.Select(GetValues));
     }
 
     private (int Start, int End) FindPeriod() =>

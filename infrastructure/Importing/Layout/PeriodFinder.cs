@@ -5,10 +5,11 @@ namespace Actors.Importing;
 internal sealed class PeriodFinder
 {
     private const int SampleRows = 200;
-    private const int LatestYear = 2069;
 
     /// <summary>Dates under an unknown header that are this long before the end are probably dates of birth.</summary>
     private const int MaxGuessedDays = 15 * 365;
+
+    private static readonly DateOnly s_latestDay = new(2069, 12, 31);
 
     private static readonly string[] s_endStems = StatusWords.ToKeys(
         "end, ends, ending, expir, exp, until, to, thru, through, fin, échéance, jusqu, au, bis, ende, ablauf, "
@@ -129,5 +130,6 @@ internal sealed class PeriodFinder
     private IEnumerable<int> ReadDays(int column, DateOrder order) =>
         _sample.Select(row => ReadDay(row[column], order)).OfType<int>();
 
-    private static int? ReadDay(string cell, DateOrder order) => WrittenDates.Parse(cell, order, LatestYear)?.DayNumber;
+    private static int? ReadDay(string cell, DateOrder order) =>
+        WrittenDates.Read(cell, order, s_latestDay).Day?.DayNumber;
 }

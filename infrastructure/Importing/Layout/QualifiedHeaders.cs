@@ -42,5 +42,5 @@ internal static class QualifiedHeaders
     }
 
     private static string[] Split(string header) =>
-        header.Split([' ', '\u00a0', '\n', '_', '-'], StringSplitOptions.RemoveEmptyEntries);
+        ImportTable.SeparateWords(header).Split([' ', '\u00a0', '\n', '-'], StringSplitOptions.RemoveEmptyEntries);
 }

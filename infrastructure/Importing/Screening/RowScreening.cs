@@ -42,6 +42,7 @@ public sealed class RowScreening
         _show = show;
         AskAboutSheet();
         AskAboutHeader();
+        EmailFinder.MentionUnused(table, questions);
         var loneNames = LoneNames.FindLines(table);
         _sections = new SectionHeadings(table, row => BeginsWithTotal(row) || loneNames.Contains(row.Line));
         var headings = _sections.Ask(questions, choices, Quote);

@@ -9,9 +9,6 @@ internal static partial class CellKinds
     private const string Currency = @"([A-Z]{0,2}\p{Sc}|EUR|USD|GBP|CHF|CAD|AUD|[SND][EOK]K|PLN|[Ee]uros?|kr\.?|zł)";
     private const string Figure = @"-?\d{1,9}([\s.,'’]\d{3}){0,3}([.,](\d{1,4}|-))?";
 
-    /// <summary>Any year will do, because only the form of a date matters here.</summary>
-    private const int LatestYear = 2099;
-
     private static readonly string[] s_placeholders = StatusWords.ToKeys("-, --, –, —, n/a, null, none, nan, nat");
 
     public static bool IsNumber(string cell) => long.TryParse(cell, out _);
@@ -36,7 +33,11 @@ internal static partial class CellKinds
     /// <summary>Returns whether a cell has the form of a date, in any order of day and month.</summary>
     public static bool IsDate(string cell) =>
         DateInFiguresRegex().IsMatch(cell)
-        || (cell.Any(char.IsDigit) && WrittenDates.Parse(cell, DateOrder.DayFirst, LatestYear) is not null);
+        || (
+            cell.Any(char.IsDigit)
+            && !cell.All(char.IsDigit)
+            && WrittenDates.Read(cell, DateOrder.DayFirst, WrittenDates.EndOfCentury).Day is not null
+        );
 
     /// <summary>Returns whether a cell is a number, with or without decimals and a currency.</summary>
     public static bool IsAmount(string cell) => AmountRegex().IsMatch(cell);

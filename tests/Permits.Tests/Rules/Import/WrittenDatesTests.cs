@@ -19,6 +19,6 @@ public sealed class WrittenDatesTests
     [InlineData("31.02.1990", DateOrder.DayFirst, "")]
     [InlineData("3 jui 1990", DateOrder.DayFirst, "")]
     [InlineData("", DateOrder.DayFirst, "")]
-    public void Parse_DateInFiguresOrWords_IsReadWithoutGuessing(string text, DateOrder order, string expected) =>
-        Assert.Equal(expected, $"{WrittenDates.Parse(text, order, latestYear: 2026):O}");
+    public void Read_DateInFiguresOrWords_IsReadWithoutGuessing(string text, DateOrder order, string expected) =>
+        Assert.Equal(expected, $"{WrittenDates.Read(text, order, latest: new(2026, 12, 31)).Day:O}");
 }

@@ -42,7 +42,7 @@ internal static class BalanceRules
 
         var main = rules.GetZone(Zone.MainId);
         var (policy, allowance) = row.Type is { Policy: { } own } type ? (own, type.Max) : (main.Policy, main.Max);
-        if (ImportTable.ReadCount(cell, Zone.MaxEntries) is not { } left)
+        if (FormattedNumbers.ReadCount(cell, Zone.MaxEntries) is not { } left)
         {
             return row.Refuse(s_invalid);
         }

@@ -10,6 +10,9 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     /// <summary>Bounds the search for a free UUID if many bookings have a name such as "Guest".</summary>
     private const int MaxIdsPerName = 10;
 
+    public static Guid Derive(CertificateSecret secret, string identity, int attempt) =>
+        secret.GetAttendeeId($"{attempt}:{identity}");
+
     /// <summary>Returns the certificates that were created for equal rows.</summary>
     public IEnumerable<CertificateInfo> ListOccurrences(string identity) =>
         Enumerable
@@ -47,7 +50,7 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
         }
     }
 
-    private Guid DeriveId(string identity, int attempt) => secret.GetAttendeeId($"{attempt}:{identity}");
+    private Guid DeriveId(string identity, int attempt) => Derive(secret, identity, attempt);
 
     /// <summary>Returns the certificate that has the row's preferred UUID, or null.</summary>
     public CertificateInfo? FindCreatedFor(PlannedRow row) => tickets.Find(List(row).First());

@@ -81,6 +81,7 @@ public static class AttendeeFields
             + "email acquirente, e-mail koper, email, e-mail-adresse"
     )
     {
+        Content = FieldContent.OtherEmail,
         ReplacesName = true,
     };
 
@@ -124,6 +125,7 @@ public static class AttendeeFields
         ReplacesName = true,
         SharesColumn = true,
         IsFromShop = true,
+        IsIdentifier = true,
     };
 
     public static readonly ImportField TicketNumber = new(
@@ -131,7 +133,10 @@ public static class AttendeeFields
         Translatable("Ticket number"),
         "ticket #, ticket id, n° billet, attendee #, attendee id, ticketnummer, ticket reference, reference, "
             + "metadata.reference"
-    );
+    )
+    {
+        IsIdentifier = true,
+    };
 
     // Hi.Events encodes the "Public ID" in its QR codes. Columns named "QR code" come last, because some shops put the
     // URL of an image there.
@@ -189,7 +194,10 @@ public static class AttendeeFields
         Translatable("Valid until"),
         "valid until, valid to, validity end, valable jusqu’au, fin de validité",
         IsDate: true
-    );
+    )
+    {
+        IsEnd = true,
+    };
 
     public static readonly ImportField Quantity = new(
         "quantity",
@@ -200,6 +208,7 @@ public static class AttendeeFields
             + "anzahl personen, menge, cantidad, quantità, aantal, ilość, seats, places"
     )
     {
+        IsCount = true,
         SharesColumn = true,
     };
 
@@ -211,7 +220,10 @@ public static class AttendeeFields
             + "visits left, visits remaining, remaining visits, classes left, classes remaining, swims left, "
             + "séances restantes, entrées restantes, cours restants, passages restants, solde de séances, "
             + "solde d’entrées, verbleibende eintritte, restliche eintritte, resteintritte"
-    );
+    )
+    {
+        IsCount = true,
+    };
 
     public static readonly ImportField Session = new(
         "session",

@@ -14,9 +14,10 @@ public static class AttendeeFileReader
         var barcodeColumn = table.Columns[AttendeeFields.Barcode];
         var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known);
         var zone = TimeZones.Find(known.Rules.GetCurrent().Event.TimeZone);
-        var context = new ImportContext(table, zone, detector, known.Secret);
-
         var questions = new QuestionList(table);
+        var context = AttendeeCellFormats.Resolve(new(table, zone, detector, known.Secret), known, questions);
+        table = context.Table;
+
         var screening = new RowScreening(table, questions, StatusChoices.ForTickets, context.ShowCell);
         GroupRowScreening.Ask(table, questions, screening);
         var types = new TicketTypeMatcher(known.Rules, hasBalances: table.Columns[AttendeeFields.EntriesLeft] > 0);

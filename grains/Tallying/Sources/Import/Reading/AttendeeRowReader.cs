@@ -22,6 +22,14 @@ internal sealed partial class AttendeeRowReader(
         Translatable("A spreadsheet has rounded a long number in this row. Format its column as text.")
     );
 
+    private static readonly ImportProblem s_barcodeFormatted = new(
+        "barcode_formatted",
+        Translatable(
+            "The barcode looks like a number that a spreadsheet has formatted, and is imported exactly as written. "
+                + "If tickets do not have it that way, import the original file."
+        )
+    );
+
     private static readonly string[] s_standardKeys =
     [
         HolderKeys.Email,
@@ -43,7 +51,8 @@ internal sealed partial class AttendeeRowReader(
         var typeLabel = cells.Read(AttendeeFields.Type);
         var booking = BookingColumns.Read(cells.Read, context.Secret);
         var barcode = _table.GetCell(row, AttendeeFields.Barcode);
-        var hasDates = TryReadValidity(row, out var start, out var end);
+        var (start, startProblem) = ReadLimit(row, AttendeeFields.ValidityStart);
+        var (end, endProblem) = ReadLimit(row, AttendeeFields.ValidityEnd);
 
         var attendeeEmail = cells.Read(AttendeeFields.Email);
         var emailCell = attendeeEmail.Length > 0 ? attendeeEmail : cells.Read(AttendeeFields.BuyerEmail);
@@ -82,7 +91,7 @@ internal sealed partial class AttendeeRowReader(
             HasOmittedCell = cells.HasOmitted,
             CellWarnings = [.. ListWarnings(row, emailCell, email, metadata)],
         };
-        return ticket.TakesPart ? RefuseIfInvalid(ticket, barcode, hasDates) : LeaveOut(ticket);
+        return ticket.TakesPart ? RefuseIfInvalid(ticket, barcode, startProblem ?? endProblem) : LeaveOut(ticket);
     }
 
     private static (int Column, string Key)[] ListExtraColumns(ImportTable table)
@@ -126,13 +135,12 @@ internal sealed partial class AttendeeRowReader(
         return status < RowStatus.Cancelled && types.IsWithoutTicket(typeLabel) ? RowStatus.Cancelled : status;
     }
 
-    private bool TryReadValidity(SheetRow row, out DateTimeOffset? start, out DateTimeOffset? end)
+    private (DateTimeOffset? Time, ImportProblem? Problem) ReadLimit(SheetRow row, ImportField field)
     {
-        var startCell = _table.GetCell(row, AttendeeFields.ValidityStart);
-        var endCell = _table.GetCell(row, AttendeeFields.ValidityEnd);
-        end = null;
-        return _table.TryReadTime(startCell, context.Zone, isEnd: false, out start)
-            && _table.TryReadTime(endCell, context.Zone, isEnd: true, out end);
+        var (time, fault) = _table.ReadDate(row, field, WrittenDates.EndOfCentury).ToInstant(context.Zone, field.IsEnd);
+        var problem =
+            fault is DateFault.None ? null : fault.ToProblem(context.ShowCell(row, _table.GetCell(row, field)));
+        return (time, problem is null ? null : problem with { Code = DateFaults.InvalidCode });
     }
 
     private string? DescribeValidity(DateTimeOffset? start, DateTimeOffset? end)
@@ -166,6 +174,11 @@ internal sealed partial class AttendeeRowReader(
             yield return s_extraNumberRounded;
         }
 
+        if (FormattedNumbers.IsFormatted(_table.GetCell(row, AttendeeFields.Barcode)))
+        {
+            yield return s_barcodeFormatted;
+        }
+
         if (screening.FindWarning(row) is { } warning)
         {
             yield return warning;
@@ -183,12 +196,12 @@ internal sealed partial class AttendeeRowReader(
         };
     }
 
-    private IncomingTicket RefuseIfInvalid(IncomingTicket ticket, string barcode, bool hasDates)
+    private IncomingTicket RefuseIfInvalid(IncomingTicket ticket, string barcode, ImportProblem? dateProblem)
     {
         var problem = _table.Validate(ticket.Result.Source, AttendeeFields.TicketNumber, AttendeeFields.Barcode);
         if (problem is null && ticket.IsValid)
         {
-            problem = ValidateBarcode(barcode) ?? Validate(ticket, hasDates);
+            problem = ValidateBarcode(barcode) ?? Validate(ticket) ?? dateProblem;
         }
 
         return problem is null ? ticket : ticket with { Result = ticket.Result.RejectIfProblem(problem) };
@@ -233,7 +246,7 @@ internal sealed partial class AttendeeRowReader(
         return null;
     }
 
-    private ImportProblem? Validate(IncomingTicket ticket, bool hasDates)
+    private ImportProblem? Validate(IncomingTicket ticket)
     {
         var name = ticket.Name.Full;
         if (name.Length == 0 && ticket is { Barcode: null, Booking: null })
@@ -256,11 +269,6 @@ internal sealed partial class AttendeeRowReader(
         )
         {
             return new("name_missing", Translatable("A spreadsheet has replaced the name with an error."));
-        }
-
-        if (!hasDates)
-        {
-            return new("date_invalid", Translatable("A date is not valid. Check the order of day and month."));
         }
 
         return null;

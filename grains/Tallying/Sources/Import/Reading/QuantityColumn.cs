@@ -28,7 +28,7 @@ public sealed class QuantityColumn(ImportTable table, CertificateSecret secret)
         Math.Min(
             MaxPerFile,
             file.Rows.Sum(row =>
-                Math.Max(1, ImportTable.ReadCount(file.GetCell(row, AttendeeFields.Quantity), MaxPerRow) ?? 1)
+                Math.Max(1, FormattedNumbers.ReadCount(file.GetCell(row, AttendeeFields.Quantity), MaxPerRow) ?? 1)
             )
         );
 
@@ -85,7 +85,9 @@ public sealed class QuantityColumn(ImportTable table, CertificateSecret secret)
         && order.DistinctBy(row => row.Type?.Id, StringComparer.Ordinal).Count() == order.Length;
 
     private int? Read(IncomingTicket row) =>
-        row.Result.Source[_column] is { Length: > 0 } cell ? ImportTable.ReadCount(cell, MaxPerRow) : 1;
+        table.GetCell(row.Result.Source, AttendeeFields.Quantity) is [_, ..] cell
+            ? FormattedNumbers.ReadCount(cell, MaxPerRow)
+            : 1;
 
     /// <summary>Returns the parts of orders that have as many rows as each of these rows states.</summary>
     private IEnumerable<IncomingTicket[]> FindRepeating(

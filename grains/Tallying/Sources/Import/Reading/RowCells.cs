@@ -12,17 +12,20 @@ internal sealed class RowCells(ImportContext context, SheetRow row)
     /// <summary>Whether one of the cells that have been read was left out.</summary>
     public bool HasOmitted { get; private set; }
 
-    public string Read(ImportField field) => Read(context.Table.Columns[field]);
-
-    public string Read(int column)
+    /// <remarks>A barcode can hide in the cell as it is written, and in the cell without its format.</remarks>
+    public string Read(ImportField field)
     {
-        if (column == 0 || column == _barcodeColumn)
-        {
-            return "";
-        }
+        var written = Read(context.Table.Columns.GetValueOrDefault(field));
+        var plain = written.Length == 0 ? "" : context.Table.GetCell(row, field);
+        return plain == written ? written : OmitBarcode(plain);
+    }
 
-        var containsBarcode = context.Detector.ContainsBarcode(row[column], Barcode);
+    public string Read(int column) => column == 0 || column == _barcodeColumn ? "" : OmitBarcode(row[column]);
+
+    private string OmitBarcode(string text)
+    {
+        var containsBarcode = context.Detector.ContainsBarcode(text, Barcode);
         HasOmitted |= containsBarcode;
-        return containsBarcode ? "" : row[column];
+        return containsBarcode ? "" : text;
     }
 }

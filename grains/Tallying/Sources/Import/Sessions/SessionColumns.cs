@@ -25,7 +25,6 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
     );
 
     private readonly int _dateColumn = context.Table.Columns.GetValueOrDefault(AttendeeFields.Session);
-    private readonly int _timeColumn = context.Table.Columns.GetValueOrDefault(AttendeeFields.SessionTime);
 
     private readonly ILookup<DateTime, EventSession> _byDay = known.Sessions.Values.ToLookup(session =>
         context.Zone.ToLocalTime(session.Start).Date
@@ -36,6 +35,10 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
     /// <summary>Matches the end of a range such as "14:30–15:00" or "14h - 16h".</summary>
     [GeneratedRegex(@" ?[–-] ?(?<end>\d\d?[:h](\d\d)?)$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex RangeEndPattern { get; }
+
+    /// <summary>Matches an ISO 8601 time, in which what looks like an end is the offset.</summary>
+    [GeneratedRegex(@"\dT\d|:\d\d:[\d.]+-", RegexOptions.NonBacktracking)]
+    private static partial Regex IsoTimePattern { get; }
 
     /// <summary>A workbook stores a time of day as a moment of its calendar's first day.</summary>
     [GeneratedRegex("^(1899-12-3[01]|1904-01-01) ", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
@@ -57,10 +60,10 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
     private string ReadCells(IncomingTicket row)
     {
         var cells = new RowCells(context, row.Result.Source);
-        var date = cells.Read(_dateColumn);
+        var date = cells.Read(AttendeeFields.Session);
         var isComplete = _dateColumn == 0 || Guid.TryParse(date, out _) || date.Contains(':', StringComparison.Ordinal);
 
-        var time = WorkbookEpochPattern.Replace(cells.Read(_timeColumn), "");
+        var time = WorkbookEpochPattern.Replace(cells.Read(AttendeeFields.SessionTime), "");
         return isComplete ? date : $"{date} {time}".Trim();
     }
 
@@ -92,7 +95,12 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
             return _dateColumn > 0 || isSettled ? new(Session: null) : AskForFile(rows);
         }
 
-        var matches = FindMatches(text).ToList();
+        var (matches, fault) = FindMatches(text);
+        if (fault.ToProblem(text) is { } unreadable)
+        {
+            return new(Session: null, s_unknown with { Text = unreadable.Text });
+        }
+
         var live = matches.FindAll(session => !session.IsCalledOff);
         if (live.Count > 1)
         {
@@ -103,27 +111,33 @@ internal sealed partial class SessionColumns(ImportContext context, EventTickets
         return matches.Count == 0 ? new(Session: null, s_unknown) : new(live.FirstOrDefault(matches[0]));
     }
 
-    private IEnumerable<EventSession> FindMatches(string text)
+    private (List<EventSession> Sessions, DateFault Fault) FindMatches(string text)
     {
         if (Guid.TryParse(text, out var id))
         {
-            return known.Sessions.TryGetValue(id, out var identified) ? [identified] : [];
+            return (known.Sessions.TryGetValue(id, out var identified) ? [identified] : [], DateFault.None);
         }
 
-        // In an ISO 8601 time, what looks like an end is the offset.
-        var range = text.Contains('T', StringComparison.Ordinal) ? Match.Empty : RangeEndPattern.Match(text);
-        var startText = text[..^range.Length];
-        if (!context.Table.TryReadTime(startText, context.Zone, isEnd: false, out var time) || time is null)
+        var (date, endText) = ReadRange(text);
+        var (time, fault) = date.ToInstant(context.Zone, isEnd: false);
+        if (time is null)
         {
-            return [];
+            return ([], fault);
         }
 
         var start = context.Zone.ToLocalTime(time.Value);
-        var hasTime = startText.AsSpan().ContainsAny(" T");
-        var hasEnd = Times.TryParseTimeOfDay(range.Groups["end"].Value, out var end);
-        return _byDay[start.Date]
-            .Where(session => !hasTime || context.Zone.ToLocalTime(session.Start) == start)
+        var hasEnd = Times.TryParseTimeOfDay(endText, out var end);
+        var matches = _byDay[start.Date]
+            .Where(session => date.Time.Length == 0 || context.Zone.ToLocalTime(session.Start) == start)
             .Where(session => !hasEnd || TimeOnly.FromDateTime(context.Zone.ToLocalTime(session.End)) == end);
+        return ([.. matches], DateFault.None);
+    }
+
+    private (WrittenDate Start, string End) ReadRange(string text)
+    {
+        var date = WrittenDates.Read(text, context.Table.Dates, WrittenDates.EndOfCentury);
+        var range = IsoTimePattern.IsMatch(text) ? Match.Empty : RangeEndPattern.Match(date.Time);
+        return (date with { Time = date.Time[..^range.Length] }, range.Groups["end"].Value);
     }
 
     private Reading AskForFile(List<IncomingTicket> rows)
