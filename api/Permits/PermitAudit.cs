@@ -17,6 +17,14 @@ internal static class PermitAudit
         "permits.delete_permit_detail",
         Translatable("Deleted an extra detail from all permits")
     );
+    public static readonly AuditAction SavePermitKind = new(
+        "permits.save_permit_kind",
+        Translatable("Saved a kind of permit")
+    );
+    public static readonly AuditAction RemovePermitKind = new(
+        "permits.remove_permit_kind",
+        Translatable("Removed a kind of permit")
+    );
     public static readonly AuditAction ExportPermits = new("permits.export_permits", Translatable("Exported permits"));
     public static readonly AuditAction FailPublicCheck = new(
         "permits.fail_public_check",

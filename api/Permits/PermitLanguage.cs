@@ -15,7 +15,4 @@ internal static class PermitLanguage
     public static Language GetDocumentLanguage(this HttpContext http, string? requested, string? area) =>
         Languages.Find(requested, area)
         ?? http.RequestServices.GetRequiredService<OrganisationProvider>().Current.DefaultLanguage;
-
-    public static string FormatTerm(this Language language, PermitTerm term) =>
-        $"{language.FormatDate(term.Starts)} – {language.FormatDate(term.Ends)}";
 }

@@ -29,6 +29,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<HolderMailService>();
         services.AddSingleton<PermitHandoutPdf>();
         services.AddSingleton<PermitOfficeService>();
+        services.AddSingleton<PermitKindService>();
         services.AddSingleton<WardenService>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<InstructorMailService>();
@@ -68,6 +69,7 @@ public sealed class PermitsApiModule : IApiModule
         routes.MapDossiers();
         routes.MapDossierSource();
         routes.MapOfficeDetails();
+        routes.MapPermitKinds();
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();

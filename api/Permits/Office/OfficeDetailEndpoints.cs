@@ -20,7 +20,9 @@ internal static class OfficeDetailEndpoints
             .WithExample("""{"name":"Number plate","audience":"staff"}""")
             .WithName("savePermitDetail")
             .WithAuditAction(PermitAudit.SavePermitDetail)
-            .WithSummary("Creates or changes one of at most 8 details. The ID has lower-case letters and digits.");
+            .WithSummary(
+                "Creates or changes a detail. All permits can have 8, and each kind 8 more. The ID has lower-case letters and digits."
+            );
         app.MapDelete("/api/permits/details/{id}", DeleteAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("deletePermitDetail")

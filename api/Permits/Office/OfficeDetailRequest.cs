@@ -8,4 +8,7 @@ public sealed record OfficeDetailRequest
 
     /// <summary>Default: <c>office</c>, which excludes wardens. <c>staff</c> includes them.</summary>
     public DetailAudience Audience { get; set; }
+
+    /// <summary>The IDs of the kinds whose forms ask for the detail. Omit it for a detail of all permits.</summary>
+    public IReadOnlyList<string>? Kinds { get; set; }
 }

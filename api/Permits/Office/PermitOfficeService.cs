@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitOfficeService(
     IGrainFactory grains,
     OfficeDetailStore store,
+    PermitKindStore kinds,
     PermitRegister register,
     DossierSourceStore sources,
     IOptions<PermitOptions> options,
@@ -12,6 +13,15 @@ internal sealed class PermitOfficeService(
 {
     public static ImmutableArray<OfficeDetail> Validate(ImmutableArray<OfficeDetail> details, string field) =>
         OfficeDetails.FindError(details) is { } error ? throw ProblemException.ForField(field, error) : details;
+
+    /// <summary>Checks the ID that a caller has chosen for a detail or a kind, if any.</summary>
+    public static void ValidateId(string? id)
+    {
+        if (id is not null && (id.Length > TextRules.MaxNameLength || !id.All(IsIdCharacter)))
+        {
+            throw ProblemException.ForField("id", Translatable("Use only lower-case letters and digits."));
+        }
+    }
 
     /// <summary>Returns whether there is a source, or a dossier from an earlier source or from the API.</summary>
     public async Task<bool> UsesDossiersAsync(Caller caller, CancellationToken cancellationToken)
@@ -42,14 +52,17 @@ internal sealed class PermitOfficeService(
             id ?? OfficeDetails.CreateId(request.Name ?? ""),
             async () =>
             {
-                if (id is not null && (id.Length > TextRules.MaxNameLength || !id.All(IsIdCharacter)))
-                {
-                    throw ProblemException.ForField("id", Translatable("Use only lower-case letters and digits."));
-                }
-
+                ValidateId(id);
+                var known = await kinds.ListAsync(cancellationToken);
+                List<string> own =
+                [
+                    .. (request.Kinds ?? [])
+                        .Select(kind => PermitKindService.Get(known, kind, "kinds").Id)
+                        .Distinct(StringComparer.Ordinal),
+                ];
                 var name = request.Name?.Trim() ?? "";
                 var detailId = id ?? OfficeDetails.Create(name, await store.ListAsync(cancellationToken)).Id;
-                var detail = new OfficeDetail(detailId, name, request.Audience);
+                var detail = new OfficeDetail(detailId, name, request.Audience) { Kinds = own.Count == 0 ? null : own };
                 OfficeDetail? old = null;
                 await store.ChangeAsync(
                     details =>

@@ -6,6 +6,7 @@ internal sealed class WardenService(
     PermitRegister register,
     PermitConfirmations confirmations,
     OfficeDetailStore store,
+    PermitKindStore kindStore,
     FigureStore figures,
     WorkCalendar calendar,
     ActionLimiter limiter,
@@ -27,10 +28,18 @@ internal sealed class WardenService(
         return details.RemoveAll(detail => detail.Audience is DetailAudience.Office);
     }
 
+    public Task<ImmutableArray<PermitKind>> ListKindsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, PermitScopes.Lookup);
+        return kindStore.ListAsync(cancellationToken);
+    }
+
     /// <summary>Returns the valid permits that a text identifies or else the upcoming ones, or else all.</summary>
+    /// <param name="kind">The only kind to search, or null for all.</param>
     public async Task<IReadOnlyList<FoundPermit>> LookUpPermitAsync(
         Caller caller,
         string text,
+        string? kind,
         CancellationToken cancellationToken
     )
     {
@@ -38,6 +47,8 @@ internal sealed class WardenService(
         await limiter.CountReadAsync(caller, PermitAudit.LookUpPermit, s_limit, about: "", cancellationToken);
 
         var details = await ListDetailsAsync(caller, cancellationToken);
+        var kinds = await kindStore.ListAsync(cancellationToken);
+        var filter = PermitKindService.ValidateFilter(kinds, kind);
         var matches = await FindAsync(text);
         if (matches.Count == 0 && TypedCode.Normalize(text) != text)
         {
@@ -91,13 +102,18 @@ internal sealed class WardenService(
         async Task<List<RegisteredPermit>> FindAsync(string value)
         {
             var candidates = await register.ListByWholeValueAsync(value, cancellationToken);
-            return [.. candidates.Where(permit => permit.Record.IsIdentifiedBy(value, details))];
+            return
+            [
+                .. candidates.Where(permit =>
+                    permit.Record.IsOfKind(filter) && permit.Record.IsIdentifiedBy(value, details)
+                ),
+            ];
         }
 
         FoundPermit Describe(RegisteredPermit found)
         {
             var confirmation = confirm(found);
-            var permit = PermitResponse.From(found, confirmation, today, caller.BaseUrl);
+            var permit = PermitResponse.From(found, confirmation, today, caller.BaseUrl, kinds);
             return new(
                 permit.Number,
                 permit.GetHolderName(),
@@ -105,6 +121,7 @@ internal sealed class WardenService(
                 permit.IsSample,
                 permit.Starts,
                 permit.GetEndOfValidity(),
+                permit.KindName,
                 permit.Purpose,
                 [.. details.Label(found.Record.Details)],
                 confirmation
@@ -121,6 +138,7 @@ internal sealed record FoundPermit(
     bool IsSample,
     DateOnly? Starts,
     DateOnly? Ends,
+    string? KindName,
     string? Purpose,
     IReadOnlyList<DossierField> Details,
     Confirmation? Confirmation

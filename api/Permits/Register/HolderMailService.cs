@@ -6,6 +6,7 @@ internal sealed class HolderMailService(
     HolderMails mails,
     PermitHandoutPdf handout,
     PublicDetails details,
+    PermitKindStore kinds,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     WorkCalendar calendar,
@@ -96,7 +97,13 @@ internal sealed class HolderMailService(
     {
         var today = calendar.GetLocalDate(time.GetUtcNow());
         return handout.Write(
-            PermitResponse.From(permit, confirmation: null, today, caller.BaseUrl),
+            PermitResponse.From(
+                permit,
+                confirmation: null,
+                today,
+                caller.BaseUrl,
+                await kinds.ListAsync(CancellationToken.None)
+            ),
             await details.ListAsync(permit.Record.Key, CancellationToken.None),
             organisations.Current.ChooseLanguage(permit.Record.Locale)
         );

@@ -21,7 +21,7 @@ internal static class PermitRegisterEndpoints
             .WithSummary(
                 "Searches permits by name, number, reference, purpose, SIRET or detail. `status` is `valid`,"
                     + " `upcoming`, `expired`, `withdrawn` or `expiring` (to renew within 30 days)."
-                    + " Sort by `number`, `lastName` or `ends`."
+                    + " `kind` is a kind's ID, or `none`. Sort by `number`, `lastName` or `ends`."
             );
         app.MapGet("/api/permits.xlsx", ExportAsync)
             .RequireScope(PermitScopes.Read)
@@ -29,7 +29,9 @@ internal static class PermitRegisterEndpoints
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
             .WithName("exportPermits")
             .WithAuditAction(PermitAudit.ExportPermits)
-            .WithSummary("Downloads all permits with their check codes and links. The file can be imported again.");
+            .WithSummary(
+                "Downloads all permits, or those of one `kind`, with their check codes and links. The file can be imported again."
+            );
         app.MapPost("/api/permits", EnterAsync)
             .RequireScope(PermitScopes.Write)
             .WithExample(Example)
@@ -99,6 +101,7 @@ internal static class PermitRegisterEndpoints
         Caller caller,
         PermitRegisterService permits,
         string? status,
+        string? kind,
         [AsParameters] ListQuery query,
         CancellationToken cancellationToken
     )
@@ -116,7 +119,7 @@ internal static class PermitRegisterEndpoints
                 Translatable("'status' must be valid, expiring, upcoming, expired or withdrawn.")
             ),
         };
-        return permits.SearchPermitsAsync(caller, wanted, query, cancellationToken);
+        return permits.SearchPermitsAsync(caller, wanted, kind, query, cancellationToken);
     }
 
     private static async Task<PushStreamHttpResult> ExportAsync(
@@ -124,13 +127,16 @@ internal static class PermitRegisterEndpoints
         Caller caller,
         PermitRegisterService permits,
         PermitOfficeService office,
+        PermitKindService kinds,
+        string? kind,
         string? language,
         CancellationToken cancellationToken
     )
     {
         var book = new PermitWorkbook(
-            await permits.ExportPermitsAsync(caller, cancellationToken),
+            await permits.ExportPermitsAsync(caller, kind, cancellationToken),
             await office.ListDetailsAsync(caller, cancellationToken),
+            usesKinds: !(await kinds.ListKindsAsync(caller, cancellationToken)).IsEmpty,
             await office.UsesDossiersAsync(caller, cancellationToken),
             http.GetDocumentLanguage(language, PermitLanguage.TranslationArea)
         );

@@ -7,6 +7,7 @@ internal sealed class PermitRegisterService(
     PermitConfirmations confirmations,
     PermitNumbers permitNumbers,
     OfficeDetailStore officeDetails,
+    PermitKindStore kindStore,
     PermitReminderStore reminders,
     HistoryReader history,
     PermitService dossiers,
@@ -21,18 +22,21 @@ internal sealed class PermitRegisterService(
     public async Task<ListPage<PermitResponse>> SearchPermitsAsync(
         Caller caller,
         PermitFilter? status,
+        string? kind,
         ListQuery query,
         CancellationToken cancellationToken
     )
     {
         await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync(PermitAudit.ViewPermits);
         var today = Today;
-        var page = await register.SearchAsync(status, today, query, cancellationToken);
+        var kinds = await kindStore.ListAsync(cancellationToken);
+        var filter = PermitKindService.ValidateFilter(kinds, kind);
+        var page = await register.SearchAsync(status, filter, today, query, cancellationToken);
         var keys = page.Items.Select(permit => permit.Record.Key);
         var current = await reminders.FindCurrentAsync(keys, today, cancellationToken);
         var confirm = await confirmations.CreateLookupAsync(cancellationToken);
         return page.Select(permit =>
-            PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl) with
+            PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl, kinds) with
             {
                 Reminder = current.GetValueOrDefault(permit.Record.Key),
             }
@@ -42,15 +46,19 @@ internal sealed class PermitRegisterService(
     /// <summary>Returns all permits but the samples, which an import would turn into real ones.</summary>
     public Task<IAsyncEnumerable<PermitResponse>> ExportPermitsAsync(
         Caller caller,
+        string? kind,
         CancellationToken cancellationToken
     ) => actions.RunAsync(caller, PermitAudit.ExportPermits, PermitScopes.Read, about: "", async () =>
         {
+            var kinds = await kindStore.ListAsync(cancellationToken);
+            var filter = PermitKindService.ValidateFilter(kinds, kind);
             await actionLimiter.CountExportAsync(caller, cancellationToken);
             var today = Today;
             var confirm = await confirmations.CreateLookupAsync(cancellationToken);
             return register
                 .ReadAllAsync(cancellationToken)
-                .Select(permit => PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl))
+                .Where(permit => permit.Record.IsOfKind(filter))
+                .Select(permit => PermitResponse.From(permit, confirm(permit), today, caller.BaseUrl, kinds))
                 .Where(permit => !permit.IsSample);
         });
 
@@ -100,6 +108,7 @@ internal sealed class PermitRegisterService(
                 .Where(other => other.Record.Key == ManualPermits.GetKey(other.Number))
                 .Where(other => other.WithdrawnAt is null && other.Record.Ends >= Today)
                 .Where(other => KnownPermit.From(other).IsHeldBy(entry))
+                .Where(other => PermitKinds.AreCompatible(ManualPermits.ToEntry(other.Record), entry))
                 .Select(other => other.Number)
                 .Except([permit.Number]),
         ];
@@ -118,7 +127,8 @@ internal sealed class PermitRegisterService(
             about: "",
             async () =>
             {
-                var entry = await ValidateAsync(request, cancellationToken);
+                var completed = await ApplyKindAsync(request, stored: null, cancellationToken);
+                var entry = await ValidateAsync(completed, cancellationToken);
                 if (
                     request is { Number: null, AllowsDuplicate: false }
                     && await FindRenewedAsync(entry, cancellationToken) is { } renewed
@@ -172,13 +182,14 @@ internal sealed class PermitRegisterService(
                     );
                 }
 
-                var given = await ValidateAsync(request, cancellationToken);
+                var completed = await ApplyKindAsync(request.KeepKind(permit.Kind), permit, cancellationToken);
+                var given = await ValidateAsync(completed, cancellationToken);
                 var isNewHolder = request.IsNewHolder ?? permit.NamesAnotherPerson(given);
                 var entry = isNewHolder
                     ? given
-                    : request.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
+                    : completed.KeepOmitted(permit.Email, permit.Locale, permit.Details).ToEntry();
 
-                var current = permit.Terms.First(term => term.Starts == permit.Starts);
+                var current = permit.ListTerms().First(term => term.Starts == permit.Starts);
                 if (
                     !request.AllowsDuplicate
                     && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
@@ -239,6 +250,25 @@ internal sealed class PermitRegisterService(
         await dossiers.DeleteDossierAsync(caller, id);
     }
 
+    /// <summary>Checks the kind, and fills in a missing last day. A stored permit can keep a removed kind.</summary>
+    private async Task<PermitRequest> ApplyKindAsync(
+        PermitRequest request,
+        PermitResponse? stored,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = request.ToEntry().Kind;
+        var kinds = await kindStore.ListAsync(cancellationToken);
+        if (id is not null && id != stored?.Kind && !PermitKindService.Get(kinds, id, "kind").IsOffered())
+        {
+            throw ProblemException.ForField("kind", PermitRefusals.KindNotOffered.Text);
+        }
+
+        var staysWithoutEnd = stored is { Ends: null } && stored.Kind == id;
+        var usualEnd = staysWithoutEnd ? PermitTerm.NoEnd : kinds.Find(id)?.FindEnd(request.Starts);
+        return request with { Ends = request.Ends ?? usualEnd };
+    }
+
     private async Task<PermitEntry> ValidateAsync(PermitRequest request, CancellationToken cancellationToken)
     {
         if (request.FindError(Today) is { } error)
@@ -264,6 +294,7 @@ internal sealed class PermitRegisterService(
         var candidates = (await ListByReferenceAsync(entry, cancellationToken))
             .Where(permit => permit.WithdrawnAt is null && permit.Record.Key == ManualPermits.GetKey(permit.Number))
             .Select(KnownPermit.From)
+            .Where(permit => PermitKinds.AreCompatible(permit.Entry, entry))
             .Where(permit => RelatedPermits.GetReferenceKey(permit.Entry) == RelatedPermits.GetReferenceKey(entry))
             .ToList();
         return candidates.Exists(permit => permit.Overlaps(entry))
@@ -381,7 +412,8 @@ internal sealed class PermitRegisterService(
             permit,
             await confirmations.FindAsync(permit, cancellationToken),
             Today,
-            caller.BaseUrl
+            caller.BaseUrl,
+            await kindStore.ListAsync(cancellationToken)
         );
     }
 }

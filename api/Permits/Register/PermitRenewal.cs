@@ -3,7 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>What a renewal does, or would do, with one permit.</summary>
 /// <param name="Holder">The holder's name, or null if the permit does not exist.</param>
 /// <param name="Term">The new term, or null if the permit gets none.</param>
-internal sealed record PermitRenewal(string Id, string? Holder, RenewalOutcome Outcome, PermitTerm? Term)
+internal sealed record PermitRenewal(string Id, string? Holder, RenewalOutcome Outcome, TermDates? Term)
 {
     /// <summary>The permit's number, or null if it does not exist.</summary>
     public long? Number { get; init; }
@@ -19,6 +19,7 @@ internal sealed record PermitRenewal(string Id, string? Holder, RenewalOutcome O
             ),
             RenewalOutcome.Withdrawn => Translatable("This permit is withdrawn. Reinstate it before you renew it."),
             RenewalOutcome.Upcoming => Translatable("This permit already has a term that is yet to start."),
+            RenewalOutcome.HasNoEnd => Translatable("This permit has no end, so it needs no renewal."),
             RenewalOutcome.Overlaps => PermitProblems.TermOverlaps.Title,
             _ => PermitProblems.PermitUnknown.Title,
         };

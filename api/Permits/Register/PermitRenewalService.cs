@@ -1,11 +1,12 @@
 namespace Actors.Api.Permits;
 
 /// <summary>Authorizes, validates and audits the changes to the terms of permits.</summary>
-/// <remarks>A renewal names its dates and never a duration, so repeating it adds no second term.</remarks>
+/// <remarks>A renewal names its dates and never a duration alone, so repeating it adds no second term.</remarks>
 internal sealed class PermitRenewalService(
     IGrainFactory grains,
     PermitRegister register,
     PermitRegisterService permits,
+    PermitKindStore kindStore,
     WorkCalendar calendar,
     StaffActions actions,
     TimeProvider time
@@ -42,8 +43,8 @@ internal sealed class PermitRenewalService(
                 actions.Authorize(caller, PermitScopes.Read);
                 var permit = await permits.ReadManualAsync(caller, id, cancellationToken);
                 ProblemException.ThrowIfInvalid(request);
-                var term = new PermitTerm(request.Starts, request.Ends);
-                Validate(term);
+                var kinds = await kindStore.ListAsync(cancellationToken);
+                var term = CreateTerm(new(request.Starts, request.Ends), kinds.Find(permit.Kind));
                 var outcome = await grains
                     .GetDossierGrain(permit.Id)
                     .RenewAsync(term, importId: null, importSize: 0, request.Reason);
@@ -86,10 +87,11 @@ internal sealed class PermitRenewalService(
             Validate(new PermitTerm(Today, ends));
         }
 
+        var kinds = await kindStore.ListAsync(cancellationToken);
         var proposals = new List<PermitRenewal>();
         foreach (var id in request.Ids!.Distinct(StringComparer.Ordinal))
         {
-            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request));
+            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request, kinds));
         }
 
         await access.RecordReadAsync(PermitAudit.PreviewRenewals);
@@ -108,16 +110,23 @@ internal sealed class PermitRenewalService(
                 actions.Authorize(caller, PermitScopes.Read);
                 var items = request.Permits ?? [];
                 ValidateCount("permits", items.Count);
+                var kinds = await kindStore.ListAsync(CancellationToken.None);
+                var terms = new List<(string Id, PermitTerm Term)>();
                 foreach (var item in items)
                 {
-                    Validate(item?.Term ?? new PermitTerm(default, default));
+                    var permit = item?.Term is { Ends: null } ? await FindAsync(item.Id, CancellationToken.None) : null;
+                    var term = CreateTerm(
+                        item?.Term ?? new TermDates(Starts: default),
+                        kinds.Find(permit?.Record.Kind)
+                    );
+                    terms.Add((item!.Id, term));
                 }
 
                 ActorContext.SetOperation(ParentOperation.BulkAction);
                 var id = Guid.NewGuid();
                 var results = await PermitImportService.RunInBatchesAsync(
-                    items,
-                    item => RenewAsync(item, id, items.Count),
+                    terms,
+                    item => RenewAsync(item.Id, item.Term, id, items.Count),
                     progress: null
                 );
                 var changed = await register.ListImportedKeysAsync(id, CancellationToken.None);
@@ -130,6 +139,13 @@ internal sealed class PermitRenewalService(
             }
         );
 
+    private static PermitTerm CreateTerm(TermDates dates, PermitKind? kind)
+    {
+        var term = new PermitTerm(dates.Starts, dates.Ends ?? kind?.FindEnd(dates.Starts) ?? default);
+        Validate(term);
+        return term;
+    }
+
     private static void Validate(PermitTerm term)
     {
         if (term.FindError() is { } error)
@@ -141,14 +157,24 @@ internal sealed class PermitRenewalService(
     private static PermitRenewal Describe(string id, RegisteredPermit? permit, RenewalOutcome outcome, PermitTerm? term)
     {
         var holder = permit is null ? null : $"{permit.Record.FirstName} {permit.Record.LastName}".Trim();
-        return new(id, holder, outcome, outcome is RenewalOutcome.Renewed ? term : null)
+        return new(
+            id,
+            holder,
+            outcome,
+            outcome is RenewalOutcome.Renewed && term is not null ? TermDates.From(term) : null
+        )
         {
             Number = permit?.Number,
             Reference = permit?.Record.Reference,
         };
     }
 
-    private PermitRenewal Propose(string id, RegisteredPermit? permit, RenewalPreviewRequest request)
+    private PermitRenewal Propose(
+        string id,
+        RegisteredPermit? permit,
+        RenewalPreviewRequest request,
+        ImmutableArray<PermitKind> kinds
+    )
     {
         if (permit is null || !ManualPermits.IsKey(id))
         {
@@ -161,7 +187,13 @@ internal sealed class PermitRenewalService(
         }
 
         var last = permit.Record.ListTerms()[^1];
-        var term = RenewalRules.Propose(last, request.IsBackdated ? last.Ends : Today);
+        if (last.Ends == PermitTerm.NoEnd)
+        {
+            var refusal = permit.WithdrawnAt is null ? RenewalOutcome.HasNoEnd : RenewalOutcome.Withdrawn;
+            return Describe(id, permit, refusal, term: null);
+        }
+
+        var term = RenewalRules.Propose(last, request.IsBackdated ? last.Ends : Today, kinds.Find(permit.Record.Kind));
         var outcome = RenewalRules.Check(permit.Record, permit.WithdrawnAt is not null, term) switch
         {
             RenewalOutcome.Renewed when last.Starts > Today => RenewalOutcome.Upcoming,
@@ -171,13 +203,13 @@ internal sealed class PermitRenewalService(
         return Describe(id, permit, outcome, term with { Ends = request.Ends ?? term.Ends });
     }
 
-    private async Task<PermitRenewal> RenewAsync(RequestedTerm item, Guid importId, int count)
+    private async Task<PermitRenewal> RenewAsync(string id, PermitTerm term, Guid importId, int count)
     {
-        var permit = await FindAsync(item.Id, CancellationToken.None);
+        var permit = await FindAsync(id, CancellationToken.None);
         var outcome = permit is null
             ? RenewalOutcome.Unknown
-            : await grains.GetDossierGrain(permit.Record.Key).RenewAsync(item.Term, importId, count);
-        return Describe(item.Id, permit, outcome, item.Term);
+            : await grains.GetDossierGrain(permit.Record.Key).RenewAsync(term, importId, count);
+        return Describe(id, permit, outcome, term);
     }
 
     private async Task<RegisteredPermit?> FindAsync(string? id, CancellationToken cancellationToken) =>

@@ -3,7 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>A permit as staff see it.</summary>
 /// <param name="Id">The permit's ID, which is also that of its dossier.</param>
 /// <param name="Starts">The first day of today's term, or else of the next or last one. Null without dates.</param>
-/// <param name="Ends">The last day of that term, or null if the permit has no dates.</param>
+/// <param name="Ends">The last day of that term, or null if it has no end or the permit has no dates.</param>
 /// <param name="Terms">All terms, oldest first. The permit is not valid between them.</param>
 /// <param name="Merged">The permits that were issued separately and became its terms, or none.</param>
 /// <param name="Fields">The other values that the public check shows, with their French labels.</param>
@@ -21,7 +21,7 @@ internal sealed record PermitResponse(
     DateOnly? BirthDate,
     DateOnly? Starts,
     DateOnly? Ends,
-    IReadOnlyList<PermitTerm> Terms,
+    IReadOnlyList<TermDates> Terms,
     IReadOnlyList<MergedPermit> Merged,
     string? Purpose,
     string? Siret,
@@ -37,6 +37,12 @@ internal sealed record PermitResponse(
     string CheckUrl
 )
 {
+    /// <summary>The ID of the permit's kind, or null.</summary>
+    public string? Kind { get; init; }
+
+    /// <summary>The name of that kind, or null.</summary>
+    public string? KindName { get; init; }
+
     /// <summary>The holder's email address, if staff entered or imported one.</summary>
     public string? Email { get; init; }
 
@@ -59,7 +65,8 @@ internal sealed record PermitResponse(
         RegisteredPermit permit,
         Confirmation? confirmation,
         DateOnly today,
-        string baseUrl
+        string baseUrl,
+        ImmutableArray<PermitKind> kinds
     )
     {
         var record = permit.Record;
@@ -67,6 +74,7 @@ internal sealed record PermitResponse(
         var terms = record.ListTerms();
         var current = terms.FindCurrent(today);
         var isManual = ManualPermits.IsKey(record.Key);
+        var kind = kinds.Find(record.GetKindId());
         var secret = record is { BirthDate: { } born, NeedsCheckCode: false } ? $"{born:O}" : record.CheckCode;
         return new(
             record.Key,
@@ -75,8 +83,8 @@ internal sealed record PermitResponse(
             entry.LastName,
             entry.BirthDate,
             current?.Starts ?? record.Starts,
-            current?.Ends ?? record.Ends,
-            terms,
+            PermitTerm.HideNoEnd(current?.Ends ?? record.Ends),
+            [.. terms.Select(TermDates.From)],
             record.Merged,
             isManual ? entry.Purpose : null,
             entry.Siret,
@@ -92,6 +100,8 @@ internal sealed record PermitResponse(
             $"{baseUrl.TrimEnd('/')}/permit#{permit.Number:D6}/{secret}"
         )
         {
+            Kind = kind?.Id ?? record.Kind,
+            KindName = kind?.Name ?? record.Kind,
             Email = isManual ? entry.Email : null,
             Locale = entry.Locale,
             NeedsCheckCode = record.BirthDate is null || record.NeedsCheckCode,
@@ -100,10 +110,13 @@ internal sealed record PermitResponse(
         };
     }
 
-    public DateOnly? GetLastDay() => Terms is [.., var last] ? last.Ends : Ends;
+    public ImmutableArray<PermitTerm> ListTerms() => [.. Terms.Select(term => term.ToTerm())];
+
+    /// <summary>Returns the last day of the last term, which can be <see cref="PermitTerm.NoEnd"/>.</summary>
+    public DateOnly? GetLastDay() => ListTerms() is [.., var last] ? last.Ends : Ends;
 
     /// <summary>Returns the last day of the current term, or of the renewals that follow it without a gap.</summary>
-    public DateOnly? GetEndOfValidity() => Terms.FindRenewedEnd(Ends) ?? Ends;
+    public DateOnly? GetEndOfValidity() => Ends is null ? GetLastDay() : ListTerms().FindRenewedEnd(Ends) ?? Ends;
 
     public string GetHolderName() => $"{FirstName} {LastName}".Trim();
 
@@ -123,11 +136,11 @@ internal sealed record PermitResponse(
     public IEnumerable<DossierField> ListFacts(Language language, bool includesDates = true)
     {
         var lastDay = GetEndOfValidity();
-        var next = Terms.FirstOrDefault(term => term.Starts > lastDay);
+        var next = ListTerms().FirstOrDefault(term => term.Starts > lastDay);
         DossierField[] dates =
         [
             new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
-            new(language.L("Last day of the permit"), lastDay is { } ends ? language.FormatDate(ends) : ""),
+            new(language.L("Last day of the permit"), language.FormatLastDay(lastDay)),
             new(language.L("Next term"), next is null ? "" : language.FormatTerm(next)),
         ];
         DossierField[] facts =
@@ -136,6 +149,7 @@ internal sealed record PermitResponse(
             new(language.L("Permit number"), $"{Number:D6}"),
             new(language.L("Date of birth"), BirthDate is { } born ? language.FormatDate(born) : ""),
             new(language.P("permit", "Check code"), NeedsCheckCode ? $"{CheckCode}" : ""),
+            new(language.L("Kind of permit"), KindName == DossierKind.Default.Name ? "" : KindName ?? ""),
             .. includesDates ? dates : [],
             new(language.L("Purpose of the permit"), Purpose ?? ""),
             new(language.L("SIRET number"), Siret ?? ""),

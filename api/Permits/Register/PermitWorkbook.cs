@@ -14,6 +14,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitWorkbook(
     IAsyncEnumerable<PermitResponse> permits,
     IReadOnlyList<OfficeDetail> details,
+    bool usesKinds,
     bool usesDossiers,
     Language language
 )
@@ -40,7 +41,7 @@ internal sealed class PermitWorkbook(
             (PermitColumns.FirstName, permit => permit.FirstName),
             (PermitColumns.BirthDate, permit => permit.BirthDate),
             (PermitColumns.Starts, permit => permit.Terms is [.., var last] ? last.Starts : permit.Starts),
-            (PermitColumns.Ends, permit => permit.GetLastDay()),
+            (PermitColumns.Ends, permit => PermitTerm.HideNoEnd(permit.GetLastDay())),
             (PermitColumns.Purpose, permit => permit.Purpose),
             (PermitColumns.Siret, permit => permit.Siret),
             (ExportedPermitColumns.Status, DescribeStatus),
@@ -51,7 +52,11 @@ internal sealed class PermitWorkbook(
             (PermitColumns.Locale, permit => permit.Locale),
             .. details.Select(ToColumn),
             (ExportedPermitColumns.CurrentTerm, DescribeCurrentTerm),
+            .. ListKindColumn(),
         ];
+
+    private (ImportField, Func<PermitResponse, object?>)[] ListKindColumn() =>
+        usesKinds ? [(KindColumn.Field, permit => permit.KindName)] : [];
 
     private string DescribeStatus(PermitResponse permit) =>
         permit.MayBeOutdated
@@ -59,8 +64,8 @@ internal sealed class PermitWorkbook(
             : language.GetStatusName(permit.Status);
 
     private string? DescribeCurrentTerm(PermitResponse permit) =>
-        permit is { Status: PermitStatus.Valid, Starts: { } starts, Ends: { } ends }
-            ? language.FormatTerm(new(starts, ends))
+        permit is { Status: PermitStatus.Valid, Starts: { } starts, Terms.Count: > 0 }
+            ? language.FormatTerm(new(starts, permit.Ends ?? PermitTerm.NoEnd))
             : null;
 
     private static (ImportField, Func<PermitResponse, object?>) ToColumn(OfficeDetail detail) =>

@@ -4,4 +4,4 @@ namespace Actors.Api.Permits;
 internal sealed record RenewPermitsRequest(IReadOnlyList<RequestedTerm> Permits);
 
 /// <summary>A permit and its new term.</summary>
-internal sealed record RequestedTerm(string Id, PermitTerm Term);
+internal sealed record RequestedTerm(string Id, TermDates Term);

@@ -5,6 +5,10 @@ namespace Actors.Api.Permits;
 /// <summary>The permit office's part of the report of a period. It has the figures of the overview.</summary>
 internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, TimeProvider time) : IModuleReport
 {
+    private static readonly ReportFigure s_issued = new("issued", Metric.Issued.Label, PermitMeasures.Issued);
+    private static readonly ReportFigure s_renewed = new("renewed", Metric.Renewed.Label, PermitMeasures.Renewed);
+    private static readonly ReportFigure s_accepted = new("accepted", Metric.Accepted.Label, PermitMeasures.Accepted);
+
     private static readonly ReportFigure s_submitted = new(
         "dossiers-submitted",
         TranslatableIn("permit figures", "Dossiers submitted"),
@@ -21,7 +25,7 @@ internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, Ti
 
     private static readonly ReportFigure[] s_decisionsByKind =
     [
-        new("accepted", Metric.Accepted.Label, PermitMeasures.Accepted),
+        s_accepted,
         new("refused", Metric.Refused.Label, PermitMeasures.Refused),
         new("dismissed", Metric.Dismissed.Label, PermitMeasures.Dismissed),
     ];
@@ -32,8 +36,8 @@ internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, Ti
 
     public IReadOnlyList<ReportFigure> Figures =>
         [
-            new("issued", Metric.Issued.Label, PermitMeasures.Issued),
-            new("renewed", Metric.Renewed.Label, PermitMeasures.Renewed),
+            s_issued,
+            s_renewed,
             new("checked", Metric.Checked.Label, PermitMeasures.Checked),
             s_submitted,
             s_decisions,
@@ -47,6 +51,13 @@ internal sealed class PermitsReport(FigureStore store, WorkCalendar calendar, Ti
         new(PermitMeasures.Departments, Translatable("Department"), [s_submitted, s_decisions, .. s_decisionsByKind])
         {
             Describe = id => id.Length == 0 ? Translatable("No department") : null,
+        },
+        new(PermitMeasures.Kinds, Translatable("Kind of permit"), s_issued, s_renewed, s_accepted)
+        {
+            GetKey = PermitMeasures.GetKindId,
+            Describe = id => id is PermitKinds.NoneId ? Translatable("No kind") : null,
+            IsOptional = true,
+            CanFilter = true,
         },
     ];
 

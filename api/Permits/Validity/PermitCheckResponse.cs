@@ -35,6 +35,8 @@ internal sealed record PermitCheckResponse(
     public static PermitCheckResponse From(Permit permit, DateOnly today)
     {
         var term = permit.ListTerms().FindCurrent(today);
+        var renewedUntil = permit.ListTerms().FindRenewedEnd(term?.Ends);
+        var hasNoEnd = (renewedUntil ?? term?.Ends) == PermitTerm.NoEnd;
         var json = new ValidPermitJson(
             permit.IsIntroduction ? "introduction" : "autorisation",
             permit.Number,
@@ -44,11 +46,11 @@ internal sealed record PermitCheckResponse(
             $"{permit.BirthDate:yyyy-MM-dd}",
             HasExpired: false,
             $"{term?.Starts:yyyy-MM-dd}",
-            $"{term?.Ends:yyyy-MM-dd}",
+            hasNoEnd ? "" : $"{term?.Ends:yyyy-MM-dd}",
             [.. permit.Fields.Select(field => new FormFieldJson(field.Value, new FormFieldLabelJson(field.Label)))]
         )
         {
-            RenewedUntil = permit.ListTerms().FindRenewedEnd(term?.Ends),
+            RenewedUntil = hasNoEnd ? null : renewedUntil,
             HasNotBegun = permit.IsUpcomingOn(today),
         };
         return json.HasNotBegun && ManualPermits.IsKey(permit.Key)
@@ -68,7 +70,7 @@ internal sealed record PermitCheckResponse(
 /// <param name="BirthDate">Empty if the permit was checked with its check code.</param>
 /// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
 /// <param name="Starts">The term's first day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
-/// <param name="Ends">The term's last day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+/// <param name="Ends">The term's last day as <c>yyyy-MM-dd</c>. Empty if the permit is valid until withdrawn.</param>
 internal sealed record ValidPermitJson(
     [property: JsonPropertyName("type")] string Type,
     [property: JsonPropertyName("ds_id")] long Number,

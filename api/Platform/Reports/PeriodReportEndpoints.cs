@@ -7,15 +7,16 @@ internal static class PeriodReportEndpoints
 {
     private const string PeriodDescription =
         "`from` and `to` are days in the organisation's time zone, and both are included. By default, `to` is today, "
-        + "and the report covers the twelve months that end with it. Retention and erasures do not change the figures.";
+        + "and the report covers the twelve months that end with it. Retention and erasures do not change the figures. "
+        + "`filter=kinds:{id}` narrows the report to one kind of permit.";
 
     public static void AddReportServices(this IServiceCollection services) => services.AddSingleton<ReportService>();
 
     public static void MapPeriodReportEndpoints(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api").RequireScope(Scopes.ReportsRead).WithTags("Reports");
-        api.MapGet("/reports", (Caller caller, DateOnly? from, DateOnly? to, HttpContext http) =>
-                ReadAsync(caller, from, to, http.GetStaffApiLanguage(), http)
+        api.MapGet("/reports", (Caller caller, DateOnly? from, DateOnly? to, string? filter, HttpContext http) =>
+                ReadAsync(caller, from, to, filter, http.GetStaffApiLanguage(), http)
             )
             .WithName("getPeriodReport")
             .WithSummary("Returns each module's main figures for a period, by month, and for the year before.")
@@ -31,12 +32,13 @@ internal static class PeriodReportEndpoints
         Caller caller,
         DateOnly? from,
         DateOnly? to,
+        string? filter,
         string? language,
         HttpContext http
     )
     {
         var texts = Languages.Find(language, "console") ?? http.GetLanguage("console");
-        var report = await ReadAsync(caller, from, to, texts, http);
+        var report = await ReadAsync(caller, from, to, filter, texts, http);
         return Results.Stream(
             output => PeriodReportWorkbook.WriteAsync(report, texts, output, http.RequestAborted),
             Workbook.ContentType,
@@ -48,6 +50,7 @@ internal static class PeriodReportEndpoints
         Caller caller,
         DateOnly? from,
         DateOnly? to,
+        string? filter,
         Language language,
         HttpContext http
     )
@@ -55,6 +58,6 @@ internal static class PeriodReportEndpoints
         var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         var last = to ?? DateOnly.FromDateTime(http.GetTimeZone().ToLocalTime(now));
         var service = http.RequestServices.GetRequiredService<ReportService>();
-        return service.GetAsync(caller, from, last, language, http.RequestAborted);
+        return service.GetFilteredAsync(caller, from, last, filter, language, http.RequestAborted);
     }
 }

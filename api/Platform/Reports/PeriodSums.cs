@@ -35,6 +35,16 @@ internal sealed class PeriodSums
         return result;
     }
 
+    /// <summary>Returns the totals that count in one row of a table.</summary>
+    public PeriodSums Narrow(ReportBreakdown breakdown, string key) =>
+        new(_period)
+        {
+            _sums = _sums
+                .SelectMany(month => month, (month, total) => (Month: month.Key, Total: total))
+                .Where(item => breakdown.GetKey(item.Total) == key)
+                .ToLookup(item => item.Month, item => item.Total),
+        };
+
     public async Task<FigureValues> GetValuesAsync(
         ReportFigure figure,
         Language language,
@@ -82,7 +92,7 @@ internal sealed class PeriodSums
         Dictionary<string, long>[] Split(ReportPeriod[] months) =>
             Array.ConvertAll(breakdown.Columns, column =>
                 List(column, months)
-                    .GroupBy(total => total.Dimension, StringComparer.Ordinal)
+                    .GroupBy(breakdown.GetKey, StringComparer.Ordinal)
                     .ToDictionary(same => same.Key, same => same.Sum(total => total.Amount), StringComparer.Ordinal)
             );
 

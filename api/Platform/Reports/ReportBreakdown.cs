@@ -8,4 +8,13 @@ public sealed record ReportBreakdown(string Name, LocalizableText Label, params 
 {
     /// <summary>Returns the name of a row that has no stored one. If it is null or returns null, the dimension is shown.</summary>
     public Func<string, LocalizableText?>? Describe { get; init; }
+
+    /// <summary>Returns the key of the row in which a total counts.</summary>
+    public Func<PeriodTotal, string> GetKey { get; init; } = total => total.Dimension;
+
+    /// <summary>Whether the table is left out until a name has been stored for it.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>Whether the report can be narrowed to one row, whose columns then become its figures.</summary>
+    public bool CanFilter { get; init; }
 }

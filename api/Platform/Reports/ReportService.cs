@@ -40,6 +40,70 @@ internal sealed class ReportService(
         return new(period.From, period.To, period.ToYearBefore(), [.. period.SplitByMonth()], parts);
     }
 
+    /// <summary>Returns the figures of one row of a table, or the whole report if the filter is empty.</summary>
+    /// <param name="filter">The names of the table and the row, such as <c>kinds:terrace</c>.</param>
+    public async Task<PeriodReport> GetFilteredAsync(
+        Caller caller,
+        DateOnly? from,
+        DateOnly to,
+        string? filter,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        if (string.IsNullOrEmpty(filter))
+        {
+            return await GetAsync(caller, from, to, language, cancellationToken);
+        }
+
+        actions.Authorize(caller, Scopes.ReportsRead);
+        var period = CreatePeriod(from, to);
+        var choices = await ListFiltersAsync(caller, language, cancellationToken);
+        var (module, breakdown, key, name) = choices.FirstOrDefault(choice => choice.Value == filter)
+            ?? throw ProblemException.ForField("filter", Translatable("The report has no such filter."));
+        await module.CatchUpAsync(cancellationToken);
+        var sums = (await PeriodSums.ReadAsync(totals, module, period, cancellationToken)).Narrow(breakdown, key);
+        List<FigureValues> figures = [];
+        foreach (var figure in breakdown.Columns)
+        {
+            figures.Add(await sums.GetValuesAsync(figure, language, cancellationToken));
+        }
+
+        var part = new ModuleFigures(
+            module.Product.Name,
+            $"{language.Translate(module.Title)} – {name}",
+            await totals.FindCompleteFromAsync(module.Product.Name, cancellationToken),
+            figures,
+            Breakdowns: []
+        );
+        return new(period.From, period.To, period.ToYearBefore(), [.. period.SplitByMonth()], [part]);
+    }
+
+    /// <summary>Returns the named rows to which the report can be narrowed.</summary>
+    public async Task<IReadOnlyList<ReportFilter>> ListFiltersAsync(
+        Caller caller,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        actions.Authorize(caller, Scopes.ReportsRead);
+        List<ReportFilter> filters = [];
+        foreach (var module in modules)
+        {
+            foreach (var breakdown in module.Breakdowns.Where(breakdown => breakdown.CanFilter))
+            {
+                var names = await totals.ListNamesAsync(breakdown.Name, cancellationToken);
+                filters.AddRange(
+                    names
+                        .OrderBy(pair => pair.Value, StringComparer.Create(language.Culture, ignoreCase: true))
+                        .Select(pair => new ReportFilter(module, breakdown, pair.Key, pair.Value))
+                );
+            }
+        }
+
+        return filters;
+    }
+
     private static ReportPeriod CreatePeriod(DateOnly? from, DateOnly to)
     {
         foreach (var (name, day) in new[] { ("from", from), ("to", to) })
@@ -82,7 +146,10 @@ internal sealed class ReportService(
         foreach (var breakdown in module.Breakdowns)
         {
             var names = await totals.ListNamesAsync(breakdown.Name, cancellationToken);
-            breakdowns.Add(sums.GetValues(breakdown, names, language));
+            if (names.Count > 0 || !breakdown.IsOptional)
+            {
+                breakdowns.Add(sums.GetValues(breakdown, names, language));
+            }
         }
 
         var completeFrom = await totals.FindCompleteFromAsync(module.Product.Name, cancellationToken);

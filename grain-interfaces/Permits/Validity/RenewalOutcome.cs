@@ -15,4 +15,7 @@ public enum RenewalOutcome
 
     /// <summary>The permit has a term that is yet to start, so a preview proposes no further one.</summary>
     Upcoming,
+
+    /// <summary>The permit is valid until it is withdrawn, so a preview proposes no further term.</summary>
+    HasNoEnd,
 }

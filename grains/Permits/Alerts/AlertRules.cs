@@ -6,7 +6,6 @@ namespace Actors.Permits;
 /// </summary>
 internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> options)
 {
-    private const int MaxPermitMonths = 12;
     private readonly PermitOptions _options = options.Value;
 
     /// <summary>Returns the alerts that apply to a dossier now, and when the dossier will become overdue.</summary>
@@ -15,7 +14,10 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
         {
             _ when dossier.IsDetached => new([], NextDeadline: null),
             DossierState.Closed => new(
-                [.. CheckDates(dossier), .. CheckUnansweredMessage(dossier, AlertCode.MessageAfterAcceptance).Codes],
+                [
+                    .. DossierKind.CheckDates(dossier),
+                    .. CheckUnansweredMessage(dossier, AlertCode.MessageAfterAcceptance).Codes,
+                ],
                 NextDeadline: null
             ),
             DossierState.Refused => CheckUnansweredMessage(dossier, AlertCode.MessageAfterRefusal),
@@ -36,23 +38,6 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
             ),
             _ => new([], NextDeadline: null),
         };
-
-    /// <summary>Returns what is wrong with the permit dates of an accepted dossier.</summary>
-    public static IEnumerable<AlertCode> CheckDates(Dossier dossier) =>
-        new (AlertCode Code, bool Applies)[]
-        {
-            (AlertCode.StartMissing, dossier.Starts is null),
-            (AlertCode.EndMissing, dossier.Ends is null),
-            (AlertCode.EndBeforeStart, dossier.Ends < dossier.Starts),
-            // AddMonths falls back to the last day of the month. A permit that starts on 29 February may therefore last
-            // until 28 February of the next year.
-            (
-                AlertCode.TooLong,
-                !dossier.AllowsLongPermit && dossier.Ends > dossier.Starts?.AddMonths(MaxPermitMonths)
-            ),
-        }
-            .Where(rule => rule.Applies && !dossier.IsIntroduction)
-            .Select(rule => rule.Code);
 
     private static AlertEvaluation CheckUnansweredMessage(Dossier dossier, AlertCode code)
     {

@@ -4,6 +4,7 @@ namespace Actors.Permits;
 public static class OfficeDetails
 {
     /// <summary>Keeps the form short, and a permit's search text within the size of an index entry.</summary>
+    /// <remarks>It limits the details of all permits, and those that each kind has beside them.</remarks>
     public const int MaxCount = 8;
     public const int MaxNameLength = 60;
 
@@ -33,7 +34,8 @@ public static class OfficeDetails
     /// <summary>Returns why an office cannot have these details, or null.</summary>
     public static LocalizableText? FindError(IReadOnlyList<OfficeDetail> details)
     {
-        if (details.Count > MaxCount)
+        var counts = details.SelectMany(detail => detail.Kinds ?? [""]).CountBy(kind => kind, StringComparer.Ordinal);
+        if (counts.Any(count => count.Value > MaxCount))
         {
             return Translatable("Permits can have at most {max} extra details.", MaxCount);
         }

@@ -12,7 +12,7 @@ public static class DossierCorrections
     /// </remarks>
     public static ImmutableArray<string> List(Dossier dossier)
     {
-        var codes = dossier.State is DossierState.Closed ? AlertRules.CheckDates(dossier) : [];
+        var codes = dossier.State is DossierState.Closed ? DossierKind.CheckDates(dossier) : [];
         var faults = codes.Select(FindFault).OfType<DossierFault>();
         return [.. dossier.Faults, .. faults.Select(fault => CodedText.Encode(fault))];
     }

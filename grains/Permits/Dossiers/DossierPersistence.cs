@@ -37,8 +37,8 @@ internal sealed class DossierPersistence(
         }
 
         // The source can extend a permit, or add its missing dates, without a new decision. A valid permit matters more
-        // than counting its dossier twice.
-        if (PermitRules.CreatePermit(incoming)?.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
+        // than counting its dossier twice. One without an end was deleted because it had been withdrawn.
+        if (PermitTerm.HideNoEnd(PermitRules.CreatePermit(incoming)?.Ends) >= calendar.GetLocalDate(time.GetUtcNow()))
         {
             return SaveDossierStatus.Saved;
         }

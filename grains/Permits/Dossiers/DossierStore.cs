@@ -321,7 +321,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
     )
     {
         // Each query covers one page of keys, so that it ends soon even if it finds nothing. States from 3 are
-        // decisions. A permit without dates ends only when it is withdrawn.
+        // decisions. A permit without a last day ends only when it is withdrawn.
         await foreach (var keys in ReadKeyPagesAsync(cancellationToken))
         {
             yield return await tables.ListAsync<DossierVersion>(
@@ -329,7 +329,8 @@ public sealed class DossierStore(Tables tables, Totals totals)
                 SELECT c.key, c.version FROM permit_case c
                 WHERE c.key >= @first AND c.key <= @last AND c.saved_at < @Saved AND CASE
                   WHEN c.state < {(int)DossierState.Closed} THEN c.saved_at < @Open
-                  WHEN c.ends IS NULL AND EXISTS (SELECT 1 FROM permit p WHERE p.key = c.key AND p.ends IS NULL)
+                  WHEN c.ends = @noEnd
+                    OR (c.ends IS NULL AND EXISTS (SELECT 1 FROM permit p WHERE p.key = c.key AND p.ends IS NULL))
                     THEN c.withdrawn AND c.saved_at < @Decided
                   ELSE coalesce(c.processed_at, c.saved_at) < @Decided
                     AND (c.state <> {(int)DossierState.Closed} OR coalesce(c.ends, 0) < @ended) END
@@ -342,6 +343,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
                     cutoffs.Saved,
                     cutoffs.Open,
                     cutoffs.Decided,
+                    noEnd = PermitTerm.NoEnd.DayNumber,
                     ended = DateOnly.FromDateTime(cutoffs.Decided.UtcDateTime).DayNumber,
                 },
                 cancellationToken

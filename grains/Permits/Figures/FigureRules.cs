@@ -53,7 +53,7 @@ internal sealed class FigureRules(Func<DateTimeOffset, DateOnly> getDay)
 
     private static List<Fact> ListPermitFacts(StoredDossier permit)
     {
-        var group = ManualPermits.Group.Id;
+        var group = permit.Record.Kind is { } kind ? PermitMeasures.KindPrefix + kind : ManualPermits.Group.Id;
         var facts = permit.ListRenewals().Select(at => new Fact(PermitMeasures.Renewed, at, Dimension: group)).ToList();
         if (permit.Record.ProcessedAt is { } issuedAt)
         {

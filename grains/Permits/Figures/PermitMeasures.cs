@@ -58,4 +58,18 @@ public static class PermitMeasures
 
     /// <summary>No department's ID contains it.</summary>
     internal const char Separator = '/';
+
+    /// <summary>What precedes the kind's ID in a dimension of <see cref="Issued"/> and <see cref="Renewed"/>.</summary>
+    internal static string KindPrefix { get; } = ManualPermits.Group.Id + Separator;
+
+    /// <summary>Returns the ID of the kind of the permits that a total counts, or <see cref="PermitKinds.NoneId"/>.</summary>
+    public static string GetKindId(PeriodTotal total)
+    {
+        if (total.Measure is not (Issued or Renewed))
+        {
+            return DossierKind.Id;
+        }
+
+        return total.Dimension.Split(Separator) is [_, var kind] ? kind : PermitKinds.NoneId;
+    }
 }

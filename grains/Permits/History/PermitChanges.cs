@@ -110,7 +110,11 @@ internal static class PermitChanges
             }
 
             removed.Remove(former);
-            var details = Describe(term) with { FormerFirstDay = former.Starts, FormerLastDay = former.Ends };
+            var details = Describe(term) with
+            {
+                FormerFirstDay = former.Starts,
+                FormerLastDay = PermitTerm.HideNoEnd(former.Ends),
+            };
             yield return new(TermChanged, details);
         }
 
@@ -138,7 +142,7 @@ internal static class PermitChanges
         return [.. fields.Where(item => !item.IsSame).Select(item => item.Name)];
     }
 
-    private static HistoryDetails Describe(PermitTerm term) => new(term.Starts, term.Ends);
+    private static HistoryDetails Describe(PermitTerm term) => new(term.Starts, PermitTerm.HideNoEnd(term.Ends));
 
     private sealed record Change(string Kind, HistoryDetails? Details = null);
 }

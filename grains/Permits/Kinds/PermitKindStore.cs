@@ -38,13 +38,10 @@ public sealed class PermitKindStore(SettingStore settings, Tables tables, Permit
         }
 
         // The totals outlive a kind, so they have their own copy of its name.
-        SqlStatement[] names =
-        [
-            .. kinds
-                .UnionBy([DossierKind.Default], kind => kind.Id, StringComparer.Ordinal)
-                .OrderBy(kind => kind.Id, StringComparer.Ordinal)
-                .Select(kind => Totals.Name(PermitMeasures.Kinds, kind.Id, kind.Name)),
-        ];
+        var names = kinds
+            .UnionBy([DossierKind.Default], kind => kind.Id, StringComparer.Ordinal)
+            .OrderBy(kind => kind.Id, StringComparer.Ordinal)
+            .Select(kind => Totals.Name(PermitMeasures.Kinds, kind.Id, kind.Name));
         await tables.WriteAsync(names, cancellationToken);
     }
 

@@ -18,6 +18,10 @@ public static class PermitKinds
     /// <summary>Returns the name of a kind, or null if the office does not have it.</summary>
     public static string? FindName(this IEnumerable<PermitKind> kinds, string? id) => kinds.Find(id)?.Name;
 
+    /// <summary>Returns whether a filter, which is a kind's ID, <see cref="NoneId"/> or null, shows a permit.</summary>
+    public static bool IsOfKind(this Dossier record, string? filter) =>
+        filter is null || filter == (record.GetKindId() ?? NoneId);
+
     /// <summary>Returns whether two entries can be of one permit. One without a kind fits any.</summary>
     public static bool AreCompatible(PermitEntry one, PermitEntry other) =>
         one.Kind is null || other.Kind is null || one.Kind == other.Kind;

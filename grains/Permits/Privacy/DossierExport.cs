@@ -31,7 +31,8 @@ internal static class DossierExport
         StoredDossier stored,
         ImmutableArray<PermitLookupRow> lookups,
         ImmutableArray<OfficeDetail> details,
-        ImmutableArray<ExpiryReminder> reminders
+        ImmutableArray<ExpiryReminder> reminders,
+        ImmutableArray<PermitKind> kinds
     )
     {
         stored = WithoutFormerHoldersTerms(stored);
@@ -51,7 +52,7 @@ internal static class DossierExport
         var terms = dossier.EarlierTerms.IsEmpty ? [] : dossier.ListTerms();
         return
         [
-            new("dossier", Translatable("Details"), [DescribeDossier(stored)]),
+            new("dossier", Translatable("Details"), [DescribeDossier(stored, kinds)]),
             new("terms", TranslatableIn("permit", "Terms"), [.. terms.Select(DescribeTerm)]),
             new("form", Translatable("Other fields of the form"), [form]),
             new("messages", Translatable("Messages"), [.. dossier.Messages.Select(DescribeMessages)]),
@@ -67,7 +68,7 @@ internal static class DossierExport
             new(
                 "replaced",
                 Translatable("Values that an import replaced"),
-                [.. replaced.Select(entry => DescribeEntry(entry, details))]
+                [.. replaced.Select(entry => DescribeEntry(entry, details, kinds))]
             ),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];
@@ -88,7 +89,7 @@ internal static class DossierExport
     private static PersonalDataField[] DescribeTerm(PermitTerm term) =>
         [
             new("starts", Translatable("First day of the permit"), term.Starts),
-            new("ends", Translatable("Last day of the permit"), term.Ends),
+            new("ends", Translatable("Last day of the permit"), PermitTerm.HideNoEnd(term.Ends)),
         ];
 
     private static PersonalDataField[] DescribeMerged(MergedPermit permit) =>
@@ -99,7 +100,7 @@ internal static class DossierExport
             new("reference", Translatable("Internal reference"), permit.Reference),
         ];
 
-    private static PersonalDataField[] DescribeDossier(StoredDossier stored)
+    private static PersonalDataField[] DescribeDossier(StoredDossier stored, ImmutableArray<PermitKind> kinds)
     {
         var dossier = stored.Record;
         var isManual = ManualPermits.IsKey(dossier.Key);
@@ -129,7 +130,8 @@ internal static class DossierExport
             OfApplication(new("updatedAt", Translatable("Last changed on"), dossier.UpdatedAt)),
             OfApplication(new("isIntroduction", Translatable("Introduction permit"), dossier.IsIntroduction)),
             new("starts", Translatable("First day of the permit"), starts),
-            new("ends", Translatable("Last day of the permit"), dossier.Ends),
+            new("ends", Translatable("Last day of the permit"), PermitTerm.HideNoEnd(dossier.Ends)),
+            .. DescribeKind(dossier.Kind, kinds),
             new("reference", Translatable("Internal reference"), dossier.Reference),
             new("withdrawnAt", Translatable("Withdrawn on"), stored.WithdrawnAt),
             new("hasCertificate", Translatable("Issued as a QR code"), stored.Certificate is not null),
@@ -138,6 +140,9 @@ internal static class DossierExport
         // An entered or imported permit had no application, so these values are placeholders.
         PersonalDataField OfApplication(PersonalDataField field) => field with { IsTechnical = isManual };
     }
+
+    private static PersonalDataField[] DescribeKind(string? id, ImmutableArray<PermitKind> kinds) =>
+        id is null ? [] : [new("kind", Translatable("Kind of permit"), kinds.FindName(id) ?? id)];
 
     private static IEnumerable<PersonalDataField> DescribeDetails(
         PermitDetails? values,
@@ -149,7 +154,11 @@ internal static class DossierExport
             item.Value
         ));
 
-    private static PersonalDataField[] DescribeEntry(PermitEntry entry, ImmutableArray<OfficeDetail> details) =>
+    private static PersonalDataField[] DescribeEntry(
+        PermitEntry entry,
+        ImmutableArray<OfficeDetail> details,
+        ImmutableArray<PermitKind> kinds
+    ) =>
         [
             new("firstName", Translatable("First name"), entry.FirstName),
             new("lastName", Translatable("Last name"), entry.LastName),
@@ -157,7 +166,8 @@ internal static class DossierExport
             new("email", Translatable("Email"), entry.Email),
             new("language", Translatable("Language"), entry.Locale),
             new("starts", Translatable("First day of the permit"), entry.Starts),
-            new("ends", Translatable("Last day of the permit"), entry.Ends),
+            new("ends", Translatable("Last day of the permit"), PermitTerm.HideNoEnd(entry.Ends)),
+            .. DescribeKind(entry.Kind, kinds),
             new("purpose", Translatable("Purpose of the permit"), entry.Purpose),
             new("siret", Translatable("SIRET number"), entry.Siret),
             .. DescribeDetails(entry.Details, details),

@@ -17,6 +17,7 @@ internal sealed class DossierHandler(
     ErasureStore erasures,
     DossierCopies copies,
     OfficeDetailStore officeDetails,
+    PermitKindStore kinds,
     AttendeeRecordStore attendees,
     AttendeeErasures attendeeErasures,
     CertificateEraser certificates,
@@ -67,7 +68,13 @@ internal sealed class DossierHandler(
         var changes = await history.ListAsync(PermitHistory.GetRecord(key), cancellationToken);
         return
         [
-            .. DossierExport.Create(stored, lookups, await officeDetails.ListAsync(cancellationToken), reminded),
+            .. DossierExport.Create(
+                stored,
+                lookups,
+                await officeDetails.ListAsync(cancellationToken),
+                reminded,
+                await kinds.ListAsync(cancellationToken)
+            ),
             PermitChangeKinds.Vocabulary.Export(PermitHistory.SelectHolders(stored, changes)),
         ];
     }
@@ -150,7 +157,7 @@ internal sealed class DossierHandler(
     {
         var status = language.GetStatusName(permit.GetStatus(today));
         return permit.Record.ListTerms().FindCurrent(today) is { } term
-            ? [status, $"{language.FormatDate(term.Starts)} – {language.FormatDate(term.Ends)}"]
+            ? [status, language.FormatTerm(term)]
             : [status];
     }
 
@@ -161,7 +168,7 @@ internal sealed class DossierHandler(
             return null;
         }
 
-        return permit.Record.Ends is { } ends
+        return PermitTerm.HideNoEnd(permit.Record.Ends) is { } ends
             ? language.L(
                 "Erasing ends permit {number}, which runs until {date}.",
                 permit.Number,

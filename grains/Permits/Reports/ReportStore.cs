@@ -221,7 +221,8 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
             $"""
             SELECT counted.dimension AS id, coalesce(named.name, '') AS label
             FROM (
-              SELECT DISTINCT dimension FROM total WHERE amount <> 0 AND measure IN (
+              SELECT DISTINCT CASE WHEN dimension LIKE '{PermitMeasures.KindPrefix}%' THEN @Id ELSE dimension END AS dimension
+              FROM total WHERE amount <> 0 AND measure IN (
                 '{PermitMeasures.Submitted}', '{PermitMeasures.ByMonthOnly}', '{PermitMeasures.Issued}')) AS counted
             LEFT JOIN total_name named
               ON named.kind = '{PermitMeasures.Departments}' AND named.dimension = counted.dimension

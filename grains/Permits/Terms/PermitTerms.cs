@@ -47,6 +47,17 @@ public static class PermitTerms
         return term.Starts > today ? PermitStatus.Upcoming : PermitStatus.Valid;
     }
 
+    public static string FormatTerm(this Language language, PermitTerm term) =>
+        $"{language.FormatDate(term.Starts)} – {language.FormatLastDay(term.Ends)}";
+
+    public static string FormatLastDay(this Language language, DateOnly? ends) =>
+        ends switch
+        {
+            null => "",
+            _ when ends == PermitTerm.NoEnd => language.L("No end"),
+            { } day => language.FormatDate(day),
+        };
+
     /// <summary>Joins the terms that have no gap between them.</summary>
     internal static ImmutableArray<PermitTerm> JoinAdjacent(this ImmutableArray<PermitTerm> terms)
     {

@@ -5,11 +5,19 @@ public static class RenewalRules
 {
     private const double DaysPerMonth = 365.25 / 12;
 
-    /// <summary>Proposes a term as long as the last one. A late renewal starts today, which leaves a gap.</summary>
-    public static PermitTerm Propose(PermitTerm last, DateOnly today)
+    /// <summary>
+    /// Proposes a term of the kind's usual length, or else as long as the last one, which must have an end. A late
+    /// renewal starts today, which leaves a gap.
+    /// </summary>
+    public static PermitTerm Propose(PermitTerm last, DateOnly today, PermitKind? kind = null)
     {
         var dayAfter = last.Ends.AddDays(1);
         var starts = dayAfter > today ? dayAfter : today;
+        if (kind?.FindEnd(starts) is { } usualEnd)
+        {
+            return new(starts, usualEnd);
+        }
+
         var days = dayAfter.DayNumber - last.Starts.DayNumber;
         var months = (int)Math.Round(days / DaysPerMonth, MidpointRounding.AwayFromZero);
         var next = last.Starts.AddMonths(months) == dayAfter ? starts.AddMonths(months) : starts.AddDays(days);

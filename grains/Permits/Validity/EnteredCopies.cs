@@ -3,9 +3,6 @@ namespace Actors.Permits;
 /// <summary>The rules for an entered permit that has the number and the holder of a dossier.</summary>
 internal static class EnteredCopies
 {
-    /// <summary>An entered permit needs a last day. This is the latest that staff can enter.</summary>
-    private static readonly DateOnly s_distantEnd = new(2999, 12, 31);
-
     /// <summary>Returns the key that a dossier's entered copy has or would have, or null if it can have none.</summary>
     public static string? FindKey(Dossier dossier) =>
         dossier is { Number: > 0 and { } number, BirthDate: not null } ? ManualPermits.GetKey(number) : null;
@@ -30,7 +27,7 @@ internal static class EnteredCopies
         var entry = ManualPermits.ToEntry(dossier) with
         {
             Starts = permit.Starts ?? today,
-            Ends = permit.Ends ?? s_distantEnd,
+            Ends = permit.Ends ?? PermitTerm.NoEnd,
             Reference = dossier.Key,
             Email = null,
         };

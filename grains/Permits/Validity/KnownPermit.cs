@@ -17,7 +17,14 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
     public ImmutableArray<PermitTerm> Terms => EarlierTerms.Add(Entry.GetTerm());
 
     public static KnownPermit From(RegisteredPermit permit) =>
-        new(permit.Number, ManualPermits.ToEntry(permit.Record), permit.WithdrawnAt is not null)
+        new(
+            permit.Number,
+            ManualPermits.ToEntry(permit.Record) with
+            {
+                Kind = permit.Record.GetKindId(),
+            },
+            permit.WithdrawnAt is not null
+        )
         {
             EarlierTerms = permit.Record.EarlierTerms,
             Merged = permit.Record.Merged,

@@ -105,7 +105,7 @@ internal sealed class PermitCertificates(
         var period = FindPeriod(permit);
         var validity = new OwnValidity(
             period?.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
-            period?.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
+            PermitTerm.HideNoEnd(period?.Ends) is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
         var edit = new TicketEdit(Fields: fields, Validity: validity, SessionId: Guid.Empty, Origin: EditOrigin.Permit);
         var status = await SaveToCurrentAsync(certificate, edit);

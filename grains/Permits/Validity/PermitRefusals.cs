@@ -13,6 +13,10 @@ public static class PermitRefusals
         "permit_number_taken",
         Translatable("Another permit has this number. Use another number, or leave it empty.")
     );
+    public static readonly ImportProblem KindNotOffered = new(
+        "kind_not_offered",
+        Translatable("This kind has been removed or is that of the dossiers, so no other permit can get it.")
+    );
     public static readonly ImportProblem NumberRetired = new(
         "permit_number_retired",
         Translatable("The permit with this number was erased on request or at the end of its retention period.")

@@ -25,13 +25,29 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
     private const int MaxSearchedNumbers = 12;
 
     /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
+    public Task<ListPage<RegisteredPermit>> SearchAsync(
+        PermitFilter? status,
+        DateOnly today,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) => SearchAsync(status, kind: null, today, query, cancellationToken);
+
+    /// <summary>Searches the permits of one kind, or with <see cref="PermitKinds.NoneId"/> those without any.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
         PermitFilter? status,
+        string? kind,
         DateOnly today,
         ListQuery query,
         CancellationToken cancellationToken
     )
     {
+        var kindCondition = kind switch
+        {
+            null => "",
+            PermitKinds.NoneId => "AND kind IS NULL AND key NOT LIKE '%-%'",
+            DossierKind.Id => "AND key LIKE '%-%'",
+            _ => "AND kind = @kind",
+        };
         var condition = status switch
         {
             PermitFilter.Valid => $"AND NOT withdrawn AND (ends IS NULL OR {CoversTodaySql})",
@@ -44,7 +60,7 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
         };
         var list = new ListSql("record", "permit_case", status is PermitFilter.Expiring ? "ends, key" : ListOrder)
         {
-            Where = $"search_text IS NOT NULL {condition}",
+            Where = $"search_text IS NOT NULL {condition} {kindCondition}",
             NameSearchSql = "search_text",
             Sorts =
             {
@@ -55,7 +71,12 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
         };
 
         query = TypedPermitNumber.RemoveLabel(query);
-        var page = await tables.PageAsync<byte[]>(list, query, new { today = today.DayNumber }, cancellationToken);
+        var page = await tables.PageAsync<byte[]>(
+            list,
+            query,
+            new { today = today.DayNumber, kind },
+            cancellationToken
+        );
         return new([.. page.Items.Select(Decode).OfType<RegisteredPermit>()], page.Total);
     }
 

@@ -62,10 +62,10 @@ public static class PermitRequestRules
                 "starts",
                 Translatable("The first day of the permit is missing or invalid.")
             ),
-            { Ends.Year: < MinYear or > MaxYear } => (
+            { Ends.Year: < MinYear or > MaxYear } when term.Ends != PermitTerm.NoEnd => (
                 "ends",
                 Translatable(
-                    "The last day of the permit is missing or invalid. If it has no end, enter a distant date."
+                    "The last day of the permit is missing or invalid. If it has no end, give it a kind without an end."
                 )
             ),
             _ when term.Ends < term.Starts => ("ends", Translatable("The permit ends before it starts.")),
@@ -75,8 +75,17 @@ public static class PermitRequestRules
     public static bool IsValidEmail(string text) => TextRules.IsValidName(text) && MailAddresses.IsValid(text);
 
     /// <summary>Returns a warning if the last day is unusually far ahead, unless it is already stored.</summary>
-    public static LocalizableText? FindEndWarning(DateOnly? ends, DateOnly? stored, DateOnly today) =>
-        ends is { } day && day != stored && day.Year > today.Year + UsualYearsAhead
+    /// <param name="usual">The last day that the permit's kind proposes, which needs no warning either.</param>
+    public static LocalizableText? FindEndWarning(
+        DateOnly? ends,
+        DateOnly? stored,
+        DateOnly today,
+        DateOnly? usual = null
+    ) =>
+        PermitTerm.HideNoEnd(ends) is { } day
+        && day != stored
+        && day != usual
+        && day.Year > today.Year + UsualYearsAhead
             ? Translatable("This permit does not end until {year}. Check the year.", $"{day.Year}")
             : null;
 

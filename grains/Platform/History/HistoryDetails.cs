@@ -2,7 +2,7 @@ namespace Actors;
 
 /// <summary>The dates and fields that a change concerned. It never has a personal value.</summary>
 /// <param name="FirstDay">The first day of a permit's term.</param>
-/// <param name="LastDay">The last day of that term.</param>
+/// <param name="LastDay">The last day of that term, unless it has no end.</param>
 /// <param name="FormerFirstDay">The first day of the term that it replaced.</param>
 /// <param name="FormerLastDay">The last day of the term that it replaced.</param>
 /// <param name="Start">A meeting's start.</param>

@@ -100,7 +100,7 @@ public sealed class PermitCheckTests(PermitApi api)
 
         var found = await api
             .Services.GetRequiredService<WardenService>()
-            .LookUpPermitAsync(warden, typed, TestContext.Current.CancellationToken);
+            .LookUpPermitAsync(warden, typed, kind: null, TestContext.Current.CancellationToken);
 
         Assert.Equal(isFound ? 200_140 : null, found.SingleOrDefault()?.Number);
         foreach (var asked in new[] { typed, $"ref-{typed}" }.Select(Uri.EscapeDataString))

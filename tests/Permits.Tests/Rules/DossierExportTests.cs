@@ -10,7 +10,13 @@ public sealed class DossierExportTests
         var entry = new PermitEntry("", "Kay", BirthDate: null, first.Starts, first.Ends);
         var record = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry).WithTerms([first, next]);
 
-        var export = DossierExport.Create(StoredDossier.From(old: null, record, PermitExamples.SampleTime), [], [], []);
+        var export = DossierExport.Create(
+            StoredDossier.From(old: null, record, PermitExamples.SampleTime),
+            [],
+            [],
+            [],
+            []
+        );
 
         var shown = export[0]
             .Items[0]
@@ -35,7 +41,7 @@ public sealed class DossierExportTests
             TransferredAt = new DateTimeOffset(2027, 2, 1, 9, 0, 0, TimeSpan.Zero),
         };
 
-        var export = DossierExport.Create(stored, [], [], []);
+        var export = DossierExport.Create(stored, [], [], [], []);
 
         var values = export.SelectMany(section => section.Items).SelectMany(item => item).Select(field => field.Value);
         Assert.DoesNotContain(first.Starts, values);

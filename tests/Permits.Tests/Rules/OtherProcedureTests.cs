@@ -65,6 +65,6 @@ public sealed class OtherProcedureTests
     {
         var reader = new DossierReader(Options.Create(new PermitOptions()), Options.Create(new PublicOptions()));
         var dossier = reader.Read(JsonElement.Parse(sample.ToString()), mapping).Record!;
-        return AlertLifecycle.Update([], dossier, [.. AlertRules.CheckDates(dossier)], s_now);
+        return AlertLifecycle.Update([], dossier, [.. DossierKind.CheckDates(dossier)], s_now);
     }
 }

@@ -132,7 +132,7 @@ internal sealed class OfficeInvariants(OfficeWorld world)
             var filtered = await world.Staff.ListAsync($"/api/permits?status={status}");
             var warden = await world
                 .Get<WardenService>()
-                .LookUpPermitAsync(world.Clerk, permit.Text("number"), World.Cancellation);
+                .LookUpPermitAsync(world.Clerk, permit.Text("number"), kind: null, World.Cancellation);
             var isInTerm = OfficeWorld
                 .GetTerms(permit)
                 .Exists(term => term.Starts <= world.Today && world.Today <= term.Ends);

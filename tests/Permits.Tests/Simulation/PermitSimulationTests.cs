@@ -43,6 +43,11 @@ public sealed class PermitSimulationTests : SimulationTests
             [
                 "DELETE /api/permits/details/{id}",
             ],
+            ["A change of a kind changes no permit. PermitKindTests covers it."] =
+            [
+                "PUT /api/permits/kinds/{id}",
+                "DELETE /api/permits/kinds/{id}",
+            ],
             ["The morning email changes no dossier, alert or permit. InstructorMailsTests covers its queue."] =
             [
                 "InstructorMailService.SwitchInstructorMailsAsync",

@@ -85,9 +85,12 @@ function formatPeriod(permit: Permit): { from: string; to: string } {
 
 function describeUpcomingPermit(permit: Permit): ResultTexts {
   const { details, nextSteps } = describeValidPermit(permit);
+  const { from, to } = formatPeriod(permit);
   return {
     verdict: P('permit', 'Not valid today'),
-    explanation: L('Valid from {from} to {to} inclusive.', formatPeriod(permit)),
+    explanation: to
+      ? L('Valid from {from} to {to} inclusive.', { from, to })
+      : L('Valid from {from}, with no end date.', { from }),
     details,
     nextSteps: [
       ...nextSteps,
@@ -96,18 +99,22 @@ function describeUpcomingPermit(permit: Permit): ResultTexts {
   };
 }
 
-function describeValidPermit(permit: Permit): ResultTexts {
+function explainValidity(permit: Permit): string {
   const { from, to } = formatPeriod(permit);
+  if (to) return L('This permit is valid from {from} to {to} inclusive.', { from, to });
+  return from
+    ? L('This permit is valid from {from}, with no end date.', { from })
+    : L('This permit is valid. It has no start or end date.');
+}
+
+function describeValidPermit(permit: Permit): ResultTexts {
   const steps = [
     L('Compare the details with an identity document. For privacy, asterisks may hide the name.'),
   ];
   if (permit.siret) steps.push(L('Check the SIRET number: the permit is only valid for this establishment.'));
-  const meaning = to
-    ? L('This permit is valid from {from} to {to} inclusive.', { from, to })
-    : L('This permit is valid. It has no start or end date.');
   return {
     verdict: P('permit', 'Valid'),
-    explanation: meaning,
+    explanation: explainValidity(permit),
     details: listPermitDetails(permit),
     nextSteps: steps,
   };

@@ -25,10 +25,17 @@ public sealed class PermitSheetTests
                 new(record, WithdrawnAt: null, Certificate: null),
                 confirmation: null,
                 day,
-                baseUrl: ""
+                baseUrl: "",
+                kinds: []
             ),
         ];
-        var export = new PermitWorkbook(permits.ToAsyncEnumerable(), details: [], usesDossiers, Language.English);
+        var export = new PermitWorkbook(
+            permits.ToAsyncEnumerable(),
+            details: [],
+            usesKinds: false,
+            usesDossiers,
+            Language.English
+        );
 
         using var book = await WorkbookReader.CreateAsync(output =>
             export.WriteAsync(output, TestContext.Current.CancellationToken)

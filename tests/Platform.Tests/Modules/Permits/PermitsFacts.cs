@@ -49,6 +49,10 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/permits/details/{id}
             permits.admin             PUT    /api/permits/details/{id}
             permits.admin             DELETE /api/permits/details/{id}
+            permits.read              GET    /api/permits/kinds
+            permits.read              GET    /api/permits/kinds/{id}
+            permits.admin             PUT    /api/permits/kinds/{id}
+            permits.admin             DELETE /api/permits/kinds/{id}
             permits.read              GET    /api/permits/reminders
             permits.admin             PUT    /api/permits/reminders
             permits.read              GET    /api/permits/reports
@@ -130,7 +134,7 @@ internal sealed class PermitsFacts : ModuleFacts
         ];
 
     public override PermissionRecord[] PermissionRecords =>
-        [new(typeof(OfficeDetail), Kept: "Audience", NotKept: "", Other: "Id Name")];
+        [new(typeof(OfficeDetail), Kept: "Audience", NotKept: "", Other: "Id Name Kinds")];
 
     public override string StorageWithoutWithdrawals =>
         """
