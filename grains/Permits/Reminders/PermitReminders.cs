@@ -4,6 +4,7 @@ namespace Actors.Permits;
 public sealed class PermitReminders(
     PermitReminderStore store,
     PermitRegister register,
+    PermitKindStore kinds,
     MailQueue mails,
     OrganisationProvider organisation,
     WorkCalendar calendar,
@@ -21,7 +22,11 @@ public sealed class PermitReminders(
 
     /// <summary>Returns the address to remind, or an empty string if the permit gets no reminder.</summary>
     internal static string GetAddress(StoredDossier stored) =>
-        stored.WithdrawnAt is null && !ManualPermits.IsSampleKey(stored.Record.Key) ? stored.Record.Email ?? "" : "";
+        stored.WithdrawnAt is null
+        && stored.Record.Ends != PermitTerm.NoEnd
+        && !ManualPermits.IsSampleKey(stored.Record.Key)
+            ? stored.Record.Email ?? ""
+            : "";
 
     internal static DateOnly GetDueDay(Dossier permit) =>
         ExpiryReminderRules.GetDueDay(permit.Starts.GetValueOrDefault(), permit.Ends.GetValueOrDefault());
@@ -45,7 +50,8 @@ public sealed class PermitReminders(
         var language = organisation.Current.ChooseLanguage(permit.Locale);
         var entry = ManualPermits.ToEntry(permit);
         var number = entry.Reference ?? $"{permit.Number}";
-        var name = entry.Purpose is null ? number : $"{number} ({entry.Purpose})";
+        var kind = entry.Kind is null ? null : (await kinds.ListAsync(cancellationToken)).Find(entry.Kind);
+        var name = (entry.Purpose ?? kind?.Name) is { } subject ? $"{number} ({subject})" : number;
         var lastDay = language.FormatLongDate(ends);
         return new(
             ends,
@@ -54,6 +60,9 @@ public sealed class PermitReminders(
             $"{entry.FirstName} {entry.LastName}".Trim(),
             language.L("Your permit expires on {date}", lastDay),
             language.L("Your permit {number} is valid up to and including {date}.", name, lastDay)
-        );
+        )
+        {
+            Instructions = kind?.ReminderText,
+        };
     }
 }

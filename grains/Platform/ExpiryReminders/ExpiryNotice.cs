@@ -11,4 +11,8 @@ public sealed record ExpiryNotice(
     string Name,
     string Subject,
     string Text
-);
+)
+{
+    /// <summary>What to say about renewing this record, or null for the module's general text.</summary>
+    public string? Instructions { get; init; }
+}

@@ -70,8 +70,9 @@ public sealed class ExpiryReminderSender(
     }
 
     /// <remarks>The address is unconfirmed, so the email has no code and no link to the record.</remarks>
-    private OutgoingMail Compose(string key, ExpiryNotice notice, string? instructions)
+    private OutgoingMail Compose(string key, ExpiryNotice notice, string? generalInstructions)
     {
+        var instructions = notice.Instructions ?? generalInstructions;
         var profile = organisation.Current;
         var language = notice.Language;
         var mail = new MailBuilder(profile, language)

@@ -179,6 +179,7 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
         new(
             Reminders,
             Storage.GetService<PermitRegister>(),
+            Storage.GetService<PermitKindStore>(),
             new MailQueue(Mails, Storage.GetService<Tables>().Signals, TimeProvider.System),
             OrganisationProvider.Fixed(new OrganisationProfile()),
             new WorkCalendar(Options.Create(new PermitOptions()), Options.Create(new PublicOptions())),
