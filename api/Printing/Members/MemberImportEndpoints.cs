@@ -22,8 +22,9 @@ internal static class MemberImportEndpoints
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription(
                 "A row replaces the existing member with the same union or student number. "
-                    + "A different surname raises a question. The answers `leftOut:block` and `absent:block` set the "
-                    + "limit of former members to 0, and `blocked:unblock` removes it for imported members. "
+                    + "A different surname, a column of full names and a number that may be a correction raise "
+                    + "questions. The answers `leftOut:block` and `absent:block` set the limit of former members to 0, "
+                    + "until a file has their row again. `blocked:unblock` lifts the other blocks of imported members. "
                     + "`unused:remove` deletes the absent members who have no files, prints or personal printers. "
                     + "Rows are saved in batches. After an interruption, send the same file again. "
                     + "With `preview=true`, nothing is stored."

@@ -10,5 +10,8 @@ public sealed record KnownMembers(
     IReadOnlyList<GroupName> Groups
 )
 {
+    /// <summary>The IDs of the members who have both numbers, and not from an import as far as is known.</summary>
+    public IReadOnlySet<long> WithEnteredNumbers { get; init; } = ImmutableHashSet<long>.Empty;
+
     public StoredTerms GetTerms(long member) => Terms.GetValueOrDefault(member, StoredTerms.None);
 }

@@ -49,13 +49,17 @@ public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopie
             UPDATE print_member SET student_number = NULL
             WHERE id IN (SELECT member FROM {ItemsSql} WHERE old_student IS DISTINCT FROM new_student)
               AND {IsCheckedSql};
-            INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
-            SELECT member, new_surname, new_union, new_student, new_key, @now FROM {ItemsSql}
+            INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at,
+              has_imported_numbers)
+            SELECT member, new_surname, new_union, new_student, new_key, @now, TRUE FROM {ItemsSql}
             WHERE member IS NOT NULL AND new_surname IS NOT NULL AND {IsCheckedSql}
             ON CONFLICT (id) DO UPDATE SET surname = excluded.surname, union_number = excluded.union_number,
-              student_number = excluded.student_number, search_key = excluded.search_key;
-            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
-            SELECT new_surname, new_union, new_student, new_key, @now FROM {ItemsSql}
+              student_number = excluded.student_number, search_key = excluded.search_key,
+              has_imported_numbers = print_member.has_imported_numbers
+                OR print_member.union_number IS DISTINCT FROM excluded.union_number
+                OR print_member.student_number IS DISTINCT FROM excluded.student_number;
+            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at, has_imported_numbers)
+            SELECT new_surname, new_union, new_student, new_key, @now, TRUE FROM {ItemsSql}
             WHERE member IS NULL AND {IsCheckedSql};
             DELETE FROM print_limit
             WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};

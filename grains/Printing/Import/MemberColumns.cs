@@ -10,7 +10,11 @@ public static class MemberColumns
         Translatable("Last name"),
         "surname, last name, family name, nom de famille, nom adhérent, nachname, familienname, achternaam, "
             + "apellidos, apellido, cognome, nazwisko, фамилия, username, nom, name"
-    );
+    )
+    {
+        HeaderRules = [NameHeaders.IsFullName],
+        Content = FieldContent.Holder,
+    };
 
     public static readonly ImportField UnionNumber = new(
         "unionNumber",

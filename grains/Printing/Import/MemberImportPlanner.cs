@@ -12,11 +12,22 @@ public static class MemberImportPlanner
         table = new CellFormats(table, questions, matcher.ListNumbers) { RepairsStored = true }.Resolve();
         var groups = new ImportedGroups(known.Groups);
         var reader = new MemberTermsReader(table, groups, today);
-        var rows = ValidateRows(table, questions, matcher, reader);
-        var members = rows.Where(row => row.Outcome is ImportOutcome.New)
-            .ToDictionary(row => row.Source.Line, row => matcher.Respell(ReadMember(table, row.Source)));
-        var conflicts = matcher.FindConflicts(members, questions);
+        var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
+        var surnames = new SurnameReader(
+            table,
+            table.Rows.Where(row => screening.GetStatus(row) is RowStatus.Valid),
+            questions,
+            row => matcher.Find(ReadMember(table, row))
+        );
+        var rows = ValidateRows(table, screening, matcher, surnames, reader);
         var sources = rows.ToDictionary(row => row.Source.Line, row => row.Source);
+        var members = rows.Where(row => row.Outcome is ImportOutcome.New)
+            .ToDictionary(row => row.Source.Line, row => matcher.Respell(Read(row)));
+        var conflicts = matcher.FindConflicts(
+            members,
+            (line, old) => HasNameOf(sources[line], members[line], old),
+            questions
+        );
         foreach (var line in members.Keys.Except(conflicts.Keys).ToList())
         {
             if (reader.ClaimGroup(sources[line]) is { } tooMany)
@@ -27,11 +38,19 @@ public static class MemberImportPlanner
 
         members = members.Where(member => !conflicts.ContainsKey(member.Key)).ToDictionary();
         var replaced = matcher.FindReplaced(members);
+        var numbers = new NumberReview(known, questions);
+        var renumbered = numbers.FindRenumbered(
+            members.Where(member => matcher.Find(member.Value) is null).ToDictionary(),
+            matcher.ListAbsent(rows.Select(Read)),
+            line => table.GetCell(sources[line], MemberColumns.Surname)
+        );
+        replaced = replaced.Concat(renumbered).ToDictionary();
         foreach (var (line, old) in replaced)
         {
             members[line] = FillMissingNumber(table, members[line], old);
         }
 
+        numbers.KeepEnteredNumbers(members, replaced);
         var termsByLine = members.Keys.ToDictionary(
             line => line,
             line => reader.Apply(sources[line], GetOldTerms(line))
@@ -50,7 +69,10 @@ public static class MemberImportPlanner
             .ToList();
         var changes = ListChanges(known, listed, added, review);
         return new MemberImportPlan(
-            AnnounceNewGroups(matches.ConvertAll(match => Describe(match.Row, match.Member)), groups),
+            AnnounceNewGroups(
+                surnames.Describe(matches.ConvertAll(match => Describe(match.Row, match.Member))),
+                groups
+            ),
             questions.Questions,
             MemberChangeUnits.Assign(changes),
             [.. listed.Keys],
@@ -60,6 +82,11 @@ public static class MemberImportPlanner
             groups.Named,
             reader.HasColumns
         );
+
+        NewMember Read(ImportRow row) => ReadMember(table, row.Source) with { Surname = row.Name };
+
+        bool HasNameOf(SheetRow source, NewMember row, PrintOwner old) =>
+            NameKey.AreSame(old.Surname, row.Surname) || surnames.IsEarlierReading(source, old.Surname);
 
         StoredTerms GetOldTerms(int line) =>
             replaced.TryGetValue(line, out var old) ? known.GetTerms(old.Id) : StoredTerms.None;
@@ -77,7 +104,7 @@ public static class MemberImportPlanner
                 row = reader.Describe(row, GetOldTerms(row.Source.Line), reviewed);
             }
 
-            return review.Describe(row, member);
+            return review.Describe(numbers.Describe(row), member);
         }
 
         (ImportRow Row, PrintOwner? Member) Match(ImportRow row)
@@ -88,12 +115,11 @@ public static class MemberImportPlanner
             }
 
             var problem = conflicts.GetValueOrDefault(row.Source.Line);
-            var values = ReadMember(table, row.Source);
+            var values = Read(row);
             var holder = matcher.Find(values);
 
             // A row that gives a member's number to another person does not keep that member on the list.
-            var isOtherPerson =
-                problem is not null && holder is not null && !NameKey.AreSame(holder.Surname, values.Surname);
+            var isOtherPerson = problem is not null && holder is not null && !HasNameOf(row.Source, values, holder);
             return (row.RejectIfProblem(problem), isOtherPerson ? null : holder);
         }
     }
@@ -175,17 +201,18 @@ public static class MemberImportPlanner
 
     private static List<ImportRow> ValidateRows(
         ImportTable table,
-        QuestionList questions,
+        RowScreening screening,
         MemberMatcher matcher,
+        SurnameReader surnames,
         MemberTermsReader reader
     )
     {
         var linesByNumber = new Dictionary<(ImportField, string?), int>();
-        var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
         var rows = new List<ImportRow>();
         foreach (var row in table.Rows)
         {
-            var (surname, union, student) = ReadMember(table, row);
+            var (_, union, student) = ReadMember(table, row);
+            var surname = surnames.Read(row);
             var result = new ImportRow(row, surname, ImportRow.JoinDetails(union, student), ImportOutcome.New);
             var status = screening.GetStatus(row);
             if (status is not RowStatus.Valid)

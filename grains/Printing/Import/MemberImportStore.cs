@@ -24,12 +24,23 @@ public sealed class MemberImportStore(
             parameters: null,
             cancellationToken
         );
+        var entered = await tables.ListAsync<long>(
+            """
+            SELECT id FROM print_member
+            WHERE NOT has_imported_numbers AND union_number IS NOT NULL AND student_number IS NOT NULL
+            """,
+            parameters: null,
+            cancellationToken
+        );
         return new KnownMembers(
             await members.ListAllAsync(cancellationToken),
             await quotas.ListTermsAsync(cancellationToken),
             unused.ToHashSet(),
             await groups.ListNamesAsync(cancellationToken)
-        );
+        )
+        {
+            WithEnteredNumbers = entered.ToHashSet(),
+        };
     }
 
     /// <summary>Saves a plan. After an interruption, a new plan for the same file contains the rest.</summary>
@@ -187,7 +198,7 @@ public sealed class MemberImportStore(
 
     /// <summary>Marks the earlier changes that an import asks for again, although it has no change for them.</summary>
     /// <remarks>
-    /// A row says nothing about a block. A member who is removed a second time had another ID by then.
+    /// A row says nothing about a block by staff. A member who is removed a second time had another ID by then.
     /// </remarks>
     private async Task ConfirmEarlierChangesAsync(Guid id, MemberImportPlan plan, CancellationToken cancellationToken)
     {

@@ -8,13 +8,22 @@ namespace Actors.Printing;
 /// </summary>
 internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
 {
-    private const string SamePerson = "same";
-    private const string OtherPerson = "other";
-
     private readonly MemberNumbers _unionNumbers = new(known, old => old.UnionNumber);
     private readonly MemberNumbers _studentNumbers = new(known, old => old.StudentNumber);
 
     public PrintOwner? Find(NewMember row) => FindByUnionNumber(row) ?? FindByStudentNumber(row);
+
+    /// <summary>Returns the members whose numbers none of the rows has.</summary>
+    public List<PrintOwner> ListAbsent(IEnumerable<NewMember> rows)
+    {
+        if (known.Count == 0)
+        {
+            return [];
+        }
+
+        var mentioned = rows.SelectMany(row => (PrintOwner?[])[FindByUnionNumber(row), FindByStudentNumber(row)]);
+        return [.. known.Except(mentioned.OfType<PrintOwner>()).Where(old => !SampleIds.IsSample(old.UnionNumber))];
+    }
 
     /// <summary>Spells a row's numbers as they are stored, because spreadsheets drop leading zeros.</summary>
     public NewMember Respell(NewMember row) =>
@@ -44,7 +53,12 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
             .ToDictionary(match => match.Line, match => match.Member!);
 
     /// <summary>Returns the lines that would take another person's number, each with its refusal.</summary>
-    public Dictionary<int, ImportProblem> FindConflicts(Dictionary<int, NewMember> rowsByLine, QuestionList questions)
+    /// <param name="hasNameOf">Returns whether a line has the name of a member.</param>
+    public Dictionary<int, ImportProblem> FindConflicts(
+        Dictionary<int, NewMember> rowsByLine,
+        Func<int, PrintOwner, bool> hasNameOf,
+        QuestionList questions
+    )
     {
         var listed = rowsByLine.Values.Select(FindByUnionNumber).ToHashSet();
         var conflicts = new Dictionary<int, ImportProblem>();
@@ -64,14 +78,14 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
                 {
                     member = student;
                 }
-                else if (student.UnionNumber is not null || !NameKey.AreSame(student.Surname, row.Surname))
+                else if (student.UnionNumber is not null || !hasNameOf(line, student))
                 {
                     conflicts[line] = NumberTaken(student);
                     continue;
                 }
             }
 
-            if (member is not null && !NameKey.AreSame(member.Surname, row.Surname))
+            if (member is not null && !hasNameOf(line, member))
             {
                 renamed.Add(new Rename(line, member, row.Surname));
             }
@@ -122,24 +136,26 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
             return [];
         }
 
-        var question = new ImportQuestion(
-            "surname",
-            Translatable("Same person or another?"),
-            Translatable("Rows that change a member’s last name, such as {example}", renamed[0].Text),
-            renamed.Count,
-            [
-                new ImportChoice(OtherPerson, Translatable("Another person")),
-                new ImportChoice(SamePerson, Translatable("The same person")),
-            ]
-        )
-        {
-            Suggestion = OtherPerson,
-        };
-        var answers = questions.AskForEach(
-            question,
-            renamed.ConvertAll(rename => ($"{rename.Member.Id}", rename.Line, Verbatim(rename.Text)))
+        var suggestions = renamed.ConvertAll(rename =>
+            Likeness.AreSimilarSurnames(rename.Member.Surname, rename.Surname)
+                ? SamePersonQuestion.Same
+                : SamePersonQuestion.Other
         );
-        return renamed.Where((_, index) => answers[index] != SamePerson);
+        var question = SamePersonQuestion.Create(
+            "surname",
+            Translatable("Rows that change a member’s last name, such as {example}", renamed[0].Text),
+            renamed.Count
+        );
+        var hasOthers = suggestions.Contains(SamePersonQuestion.Other, StringComparer.Ordinal);
+        var answers = questions.AskForEach(
+            question with
+            {
+                Suggestion = hasOthers ? SamePersonQuestion.Other : SamePersonQuestion.Same,
+            },
+            renamed.ConvertAll(rename => ($"{rename.Member.Id}", rename.Line, Verbatim(rename.Text))),
+            suggestions
+        );
+        return renamed.Where((_, index) => answers[index] != SamePersonQuestion.Same);
     }
 
     private PrintOwner? FindByUnionNumber(NewMember row) => _unionNumbers.Find(row.UnionNumber, row.Surname);

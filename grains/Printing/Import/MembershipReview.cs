@@ -3,9 +3,9 @@ using Actors.Importing;
 namespace Actors.Printing;
 
 /// <summary>
-/// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking replaces the
-/// member's own monthly limit with 0. Only an undo restores it, and unblocking gives the imported limit, if any. The
-/// review also offers to remove unused members who are not in the file. Without an answer, nothing changes.
+/// Asks whether an import blocks the members who have left, and unblocks those in the file whom no import is known to
+/// have blocked. Blocking replaces the member's own monthly limit with 0, and unblocking gives the imported limit, if
+/// any. The review also offers to remove unused members who are not in the file. Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
 /// <param name="unused">The IDs of the members who have no files, prints or personal printers.</param>

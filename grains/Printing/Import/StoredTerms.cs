@@ -5,22 +5,39 @@ public sealed record StoredTerms(MemberTerms Values, MemberTerms AsImported)
 {
     public static StoredTerms None { get; } = new(MemberTerms.None, MemberTerms.None);
 
-    internal static StoredTerms Read(MemberTerms values, string? asImported) =>
-        new(values, ColumnTypes.FromJsonOrNull<MemberTerms>(asImported) ?? MemberTerms.None);
+    /// <summary>The block that an import set, or null if there is none or staff have set the limit since.</summary>
+    public ImportedBlock? ImportedBlock { get; init; }
 
-    internal string? WriteAsImported() => AsImported == MemberTerms.None ? null : ColumnTypes.ToJson(AsImported);
+    internal static StoredTerms Read(MemberTerms values, string? asImported) =>
+        ColumnTypes.FromJsonOrNull<ImportedJson>(asImported) is { } json
+            ? new(values, new(json.Monthly, json.Daily, json.Group, json.LastDay)) { ImportedBlock = json.Block }
+            : new(values, MemberTerms.None);
+
+    internal string? WriteAsImported() =>
+        AsImported == MemberTerms.None && ImportedBlock is null
+            ? null
+            : ColumnTypes.ToJson(
+                new ImportedJson(
+                    AsImported.Monthly,
+                    AsImported.Daily,
+                    AsImported.Group,
+                    AsImported.LastDay,
+                    ImportedBlock
+                )
+            );
 
     /// <summary>Applies what a file states.</summary>
     /// <remarks>
     /// A value follows the file if the file has changed it, so an edit by staff outlasts a repeated import. An emptied
-    /// cell clears only what an import set. A block that no file set is lifted only by an answer.
+    /// cell clears only what an import set. A block that no import set is lifted only by an answer.
     /// </remarks>
     /// <param name="stated">The file's values, and those of <see cref="AsImported"/> where it has no column.</param>
     internal StoredTerms Apply(MemberTerms stated)
     {
-        var isBlockedOtherwise = Values.Monthly == 0 && AsImported.Monthly != 0;
+        var monthly = Values.Monthly == 0 && ImportedBlock is { } block ? block.ReplacedLimit : Values.Monthly;
+        var isBlockedOtherwise = monthly == 0 && AsImported.Monthly != 0;
         var values = new MemberTerms(
-            isBlockedOtherwise ? 0 : Merge(Values.Monthly, AsImported.Monthly, stated.Monthly),
+            isBlockedOtherwise ? 0 : Merge(monthly, AsImported.Monthly, stated.Monthly),
             Merge(Values.Daily, AsImported.Daily, stated.Daily),
             Merge(Values.Group, AsImported.Group, stated.Group),
             Merge(Values.LastDay, AsImported.LastDay, stated.LastDay)
@@ -28,7 +45,12 @@ public sealed record StoredTerms(MemberTerms Values, MemberTerms AsImported)
         return new(values, stated);
     }
 
-    internal StoredTerms Block() => this with { Values = Values with { Monthly = 0 } };
+    internal StoredTerms Block() =>
+        this with
+        {
+            Values = Values with { Monthly = 0 },
+            ImportedBlock = new(Values.Monthly),
+        };
 
     /// <summary>Gives the member the own limit that the files state, if they state one.</summary>
     internal StoredTerms Unblock() =>
@@ -40,7 +62,7 @@ public sealed record StoredTerms(MemberTerms Values, MemberTerms AsImported)
     /// <summary>Replaces the IDs that groups have in a plan with their stored ones.</summary>
     internal StoredTerms WithGroupIds(IReadOnlyDictionary<long, long> ids)
     {
-        return new(Replace(Values), Replace(AsImported));
+        return this with { Values = Replace(Values), AsImported = Replace(AsImported) };
 
         MemberTerms Replace(MemberTerms terms) =>
             terms.Group < 0 ? terms with { Group = ids[terms.Group.Value] } : terms;
@@ -52,4 +74,6 @@ public sealed record StoredTerms(MemberTerms Values, MemberTerms AsImported)
         var isEdited = !Nullable.Equals(stored, imported);
         return isEdited && (stated is null || Nullable.Equals(stated, imported)) ? stored : stated;
     }
+
+    private sealed record ImportedJson(int? Monthly, int? Daily, long? Group, DateOnly? LastDay, ImportedBlock? Block);
 }

@@ -74,7 +74,9 @@ public sealed class MemberDirectory(Tables tables, QuotaStore quotas, TimeProvid
         var update = new SqlStatement(
             $"""
             UPDATE print_member
-            SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key
+            SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key,
+              has_imported_numbers = has_imported_numbers AND union_number IS NOT DISTINCT FROM @UnionNumber
+                AND student_number IS NOT DISTINCT FROM @StudentNumber
             WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM print_member other
               WHERE other.id <> @Id AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber))
             RETURNING id;

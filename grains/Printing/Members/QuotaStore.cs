@@ -128,18 +128,28 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Sets an individual limit. Null restores the group's or the general limit.</summary>
+    /// <remarks>A block that an import set becomes staff's own, so no later import lifts it unasked.</remarks>
     internal async Task SetLimitAsync(long member, QuotaLimits limits, CancellationToken cancellationToken)
     {
+        var asImported = await tables.FindAsync<string>(
+            "SELECT as_imported FROM print_limit WHERE member = @member AND as_imported IS NOT NULL",
+            new { member },
+            cancellationToken
+        );
+        var decided = StoredTerms.Read(MemberTerms.None, asImported) with { ImportedBlock = null };
         var save = new SqlStatement(
             """
             INSERT INTO print_limit (member, sheets, daily_sheets) VALUES (@member, @Monthly, @Daily)
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets, daily_sheets = excluded.daily_sheets;
+            UPDATE print_limit SET as_imported = @withoutBlock WHERE member = @member AND as_imported = @asImported
             """,
             new
             {
                 member,
                 limits.Monthly,
                 limits.Daily,
+                asImported,
+                withoutBlock = decided.WriteAsImported(),
             }
         );
         await tables.WriteAsync(

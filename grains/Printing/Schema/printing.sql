@@ -4,13 +4,15 @@
 
 -- Surnames and numbers are in upper case. An ID is never reused, because prints refer to it.
 -- search_key: normalised text for staff searches. used_at: when the member was last added, imported, or sent a file.
+-- has_imported_numbers: whether an import was the last to change the numbers, so that an emptied cell may clear one.
 CREATE TABLE print_member (
-  id             $id$,
-  surname        $key$ NOT NULL,
-  union_number   $key$,
-  student_number $key$,
-  search_key     $key$ NOT NULL DEFAULT '',
-  used_at        bigint
+  id                   $id$,
+  surname              $key$ NOT NULL,
+  union_number         $key$,
+  student_number       $key$,
+  search_key           $key$ NOT NULL DEFAULT '',
+  used_at              bigint,
+  has_imported_numbers boolean NOT NULL DEFAULT FALSE
 );
 
 CREATE UNIQUE INDEX print_member_union ON print_member (union_number) WHERE union_number IS NOT NULL;
@@ -91,6 +93,7 @@ CREATE TABLE print_group (
 -- The terms on which a member prints. They are separate because print-api's route replaces rows of print_member.
 -- sheets, daily_sheets: the own monthly and daily limits. last_day: the last day on which the member may print.
 -- as_imported: the MemberTerms that the imported files last stated, as JSON. What differs from them was set by staff.
+-- It also has the ImportedBlock, until staff set the limit.
 CREATE TABLE print_limit (
   member       bigint NOT NULL PRIMARY KEY,
   sheets       integer,

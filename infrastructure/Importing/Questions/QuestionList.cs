@@ -29,14 +29,19 @@ public sealed class QuestionList(ImportTable table)
 
     /// <summary>Asks a question about several rows, and lets the user answer differently for each of the first.</summary>
     /// <param name="rows">The rows in the order of the file. A key must identify its row in later files too.</param>
+    /// <param name="suggestions">A suggestion for each row, which holds until the common question is answered.</param>
     /// <returns>The answer for each row, in the same order.</returns>
     public string?[] AskForEach(
         ImportQuestion question,
-        IReadOnlyList<(string Key, int Line, LocalizableText Text)> rows
+        IReadOnlyList<(string Key, int Line, LocalizableText Text)> rows,
+        IReadOnlyList<string?>? suggestions = null
     )
     {
         var commonAnswer = Ask(question);
-        var answers = Enumerable.Repeat(commonAnswer, rows.Count).ToArray();
+        var answers =
+            suggestions is null || table.Answers.ContainsKey(question.Id)
+                ? Enumerable.Repeat(commonAnswer, rows.Count).ToArray()
+                : suggestions.ToArray();
         if (rows.Count == 1)
         {
             return answers;
@@ -46,7 +51,9 @@ public sealed class QuestionList(ImportTable table)
         {
             var label = Translatable("Line {line}: {reason}", line, text);
             var id = CreateId(question.Id, key);
-            answers[index] = Ask(new(id, question.Topic, label, Count: 1, question.Choices) { Answer = commonAnswer });
+            answers[index] = Ask(
+                new(id, question.Topic, label, Count: 1, question.Choices) { Answer = answers[index] }
+            );
         }
 
         return answers;

@@ -80,7 +80,7 @@ public sealed class MemberImportTests(PrintApi shared)
     }
 
     [Fact]
-    public async Task ImportMembers_WithLeavers_BlocksUnblocksAndRemovesThemOnlyOnRequest()
+    public async Task ImportMembers_WithLeavers_BlocksAndRemovesThemOnlyOnRequest_AndLiftsItsOwnBlocks()
     {
         const string All = "Aubry;41;Payé\nBlanc;42;Payé\nCaron;43;Payé";
         const string Later = "Aubry;41;Payé\nBlanc;42;Annulé";
@@ -101,12 +101,11 @@ public sealed class MemberImportTests(PrintApi shared)
             "1 unchanged, 1 blocked, line 3 row_status: 10 0 10",
             await ImportAndListLimitsAsync(Later, "leftOut:block")
         );
-        Assert.Equal("3 unchanged, line 3 still_blocked: 10 0 10", await ImportAndListLimitsAsync(All));
         Assert.Equal(
             "1 unchanged, 1 skipped, line 3 row_status: 10 0 0",
             await ImportAndListLimitsAsync(Later, "absent:block")
         );
-        Assert.Equal("2 updated, 1 unchanged: 10 10 10", await ImportAndListLimitsAsync(All, "blocked:unblock"));
+        Assert.Equal("2 updated, 1 unchanged: 10 10 10", await ImportAndListLimitsAsync(All));
 
         // The right list takes back a wrong one, even after its members were blocked.
         Assert.Equal("2 new: 10 10 10 10 10", await ImportAndListLimitsAsync("Weber;51;Payé\nZola;52;Payé"));

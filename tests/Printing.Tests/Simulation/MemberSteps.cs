@@ -123,6 +123,7 @@ internal sealed record ImportMembers(
             Review.RemoveUnused => ",unused:remove",
             _ => "",
         };
+        var known = await world.Get<MemberImportStore>().LoadKnownAsync(World.Cancellation);
         var reply = await world.Staff.PostAsync(
             $"/api/print/members/import?answers=surname:{(ReusesNumber ? "other" : "same")}{answers}",
             new StringContent(string.Join('\n', lines), null, "text/csv")
@@ -131,6 +132,12 @@ internal sealed record ImportMembers(
         foreach (var row in rows)
         {
             var own = Limits.ReadOwn(world.FindMember(row.Person) ?? new JsonObject());
+            var stored = known.Members.FirstOrDefault(listed => listed.StudentNumber == row.StudentNumber);
+            if (stored is not null && known.GetTerms(stored.Id).ImportedBlock is { } block)
+            {
+                own = own with { MonthlySheets = block.ReplacedLimit };
+            }
+
             var isUnblocked = Review is Review.BlockAndUnblock && own.MonthlySheets == 0;
             world.Decisions.About(row.Person);
             if (reply.Json["id"] is not null)

@@ -178,11 +178,55 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         await Imports.ImportAsync("AUBRY;1;");
         var import = await Imports.ImportAsync("BLANC;2;", "absent:block");
         await Imports.ImportAsync("BLANC;2;");
-        await Imports.ImportAsync("AUBRY;1; CARON;3;");
+        await Imports.ImportAsync("CARON;3;");
 
         await UndoAsync(import);
 
         Assert.Equal("AUBRY;1;; CARON;3;;", await DescribeAsync());
+    }
+
+    [Theory]
+    [InlineData(false, "AUBRY;1;;5 BLANC;2;;")]
+    [InlineData(true, "AUBRY;1;;0 BLANC;2;;")]
+    public async Task Import_OfAMemberWhomAnImportBlocked_GivesHerLimitBackUnlessStaffConfirmedTheBlock(
+        bool isConfirmed,
+        string expected
+    )
+    {
+        await Imports.ImportAsync("AUBRY;1; BLANC;2;");
+        var member = (await Members.ListAllAsync(Cancellation))[0].Id;
+        await Quotas.SetLimitAsync(member, new(Monthly: 5), Cancellation);
+        await Imports.ImportAsync("BLANC;2;", "absent:block");
+        if (isConfirmed)
+        {
+            await Quotas.SetLimitAsync(member, new(Monthly: 0), Cancellation);
+        }
+
+        var plan = await Imports.PlanAsync("AUBRY;1; BLANC;2;");
+        await Imports.ImportAsync("AUBRY;1; BLANC;2;");
+
+        Assert.Equal(expected, await DescribeAsync());
+        Assert.Equal(isConfirmed, plan.Questions.Any(question => question.Id == "blocked"));
+    }
+
+    [Theory]
+    [InlineData("AUBRY;1; BLANC;2;", "absent:keep", "AUBRY;1;; BLANC;2;12;")]
+    [InlineData("AUBRY;1; BLANC;2;", "emptiedNumber:clear", "AUBRY;1;; BLANC;2;;")]
+    [InlineData("AUBRY;1;12 BLANC;2;", "absent:keep", "AUBRY;1;12; BLANC;2;;")]
+    public async Task Import_WithEmptiedNumbers_ClearsItsOwnAndAsksAboutStaffs(
+        string rows,
+        string answer,
+        string expected
+    )
+    {
+        await Imports.ImportAsync("AUBRY;1;11 BLANC;2;");
+        var stored = await Members.ListAllAsync(Cancellation);
+        await Members.UpdateAsync(stored[0], new("AUBRY", "1", "11"), Cancellation);
+        await Members.UpdateAsync(stored[1], new("BLANC", "2", "12"), Cancellation);
+
+        await Imports.ImportAsync(rows, answer);
+
+        Assert.Equal(expected, await DescribeAsync());
     }
 
     [Fact]
