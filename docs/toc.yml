@@ -128,6 +128,8 @@
       href: reference/settings.md
     - name: Limits
       href: reference/limits.md
+    - name: How imports read cells
+      href: reference/import-cells.md
     - name: History entries
       href: reference/history.md
     - name: Threat model

@@ -26,12 +26,12 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Import attendees");
         var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(AttendeesCsv);
         await ChooseAndMapAsync("gala.csv", file);
-        await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("A date is not valid");
+        await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("is not a date");
 
         // A reload clears the file input, but choosing the file again restores the column mapping.
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
-        await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("→ 2036-04-03");
+        await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("→ 3 April 2036");
         await Expect(desk.Field("A – Invité")).ToHaveValueAsync("lastName");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-import");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));

@@ -24,6 +24,9 @@ public sealed class SessionImportTests
     [InlineData("Name;Session\nAda;2027-01-20 10:00")]
     [InlineData("Name;Session\nAda;2027-01-20 10:00–12:00")]
     [InlineData("Name;Session\nAda;2027-01-20T04:00:00-05:00")]
+    [InlineData("Name;Session\nAda;2027-01-20 04:00:00-05:00")]
+    [InlineData("Name;Session\nAda;Wed 20 Jan 2027 - 10:00")]
+    [InlineData("Nom;Date;Heure\nAda;mercredi 20 janvier 2027;10h–12h")]
     [InlineData("Name;Session ID\nAda;{id}")]
     [InlineData("Name;Date;Time\nAda;2027-01-20;10:00")]
     [InlineData("Name;Date;Time\nAda;2027-01-20;1899-12-31 10:00:00")]
@@ -35,6 +38,15 @@ public sealed class SessionImportTests
 
         Assert.Equal("New", Import(file));
         Assert.Equal("Unchanged", Import(file));
+        Assert.Equal(_morning, Ticket.SessionId);
+    }
+
+    [Theory]
+    [InlineData("46407.4166666667")]
+    [InlineData("46407;10:00")]
+    public void Import_SessionAsAConfirmedSerialNumber_IsFound(string cells)
+    {
+        Assert.Equal("New", Import($"Name;Date;Time\nAda;{cells}", "serial-2", "date"));
         Assert.Equal(_morning, Ticket.SessionId);
     }
 
