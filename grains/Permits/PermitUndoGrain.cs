@@ -5,6 +5,7 @@ namespace Actors.Permits;
 internal sealed class PermitUndoGrain(
     [PersistentState("permit-undo-intent")] IPersistentState<ImportUndoIntent> state,
     PermitRegister register,
+    BulkWriteSize writeSize,
     SkippedItemTracker skipped,
     ILogger<PermitUndoGrain> logger
 ) : ImportUndoGrain<string>(state, logger), IPermitUndoGrain
@@ -13,7 +14,7 @@ internal sealed class PermitUndoGrain(
         register.ListImportedKeysAsync(ImportId, cancellationToken);
 
     protected override Task<int> UndoAsync(string[] items, CancellationToken cancellationToken) =>
-        ProcessItemsAsync(items, UndoPermitAsync, cancellationToken);
+        ProcessItemsAsync(items, UndoPermitAsync, cancellationToken, writeSize.ConcurrentCalls);
 
     private Task UndoPermitAsync(string key) =>
         skipped.RunOrSkipAsync(nameof(PermitUndoGrain), $"dossier {key}", () =>

@@ -132,11 +132,12 @@ public abstract partial class DurableWorkGrain<TIntent>(IPersistentState<TIntent
     protected async Task<int> ProcessItemsAsync<TItem>(
         IReadOnlyCollection<TItem> items,
         Func<TItem, Task> process,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        int concurrency = FanOut.DefaultLimit
     )
     {
         var failed = 0;
-        await new FanOut(FanOut.DefaultLimit).RunAsync(items, ProcessAsync, cancellationToken);
+        await new FanOut(concurrency).RunAsync(items, ProcessAsync, cancellationToken);
         return failed;
 
         async Task<bool> ProcessAsync(TItem item)

@@ -5,8 +5,6 @@ namespace Actors;
 public abstract class ImportUndoGrain<TItem>(IPersistentState<ImportUndoIntent> state, ILogger logger)
     : DurableWorkGrain<ImportUndoIntent>(state, logger)
 {
-    private const int ItemsPerStep = 200;
-
     /// <summary>The items that the current attempt has yet to process, or null between attempts.</summary>
     private Queue<TItem[]>? _batches;
     private WorkProgress _progress = new(WorkStatus.Running);
@@ -30,7 +28,7 @@ public abstract class ImportUndoGrain<TItem>(IPersistentState<ImportUndoIntent> 
         {
             var items = await ListItemsAsync(cancellationToken);
             var total = Math.Max(intent.Total, items.Length);
-            _batches = new(items.Chunk(ItemsPerStep));
+            _batches = new(items.Chunk(BulkWriteSize.GetStepSize(total)));
             _progress = new(WorkStatus.Running, Processed: total - items.Length, total);
         }
 

@@ -11,6 +11,7 @@ internal sealed class BulkActionGrain(
     WithdrawalOperation withdrawals,
     UndoOperation undo,
     BulkStepLimiter limiter,
+    BulkWriteSize writeSize,
     EntryRulesCache rules,
     ILogger<BulkActionGrain> logger
 ) : DurableWorkGrain<BulkActionIntent>(state, logger), IBulkActionGrain
@@ -101,6 +102,7 @@ internal sealed class BulkActionGrain(
             batch.Items,
             followsDeferred: deferredEarlier > 0,
             isLastAttempt,
+            writeSize.ConcurrentCalls,
             items => store.SaveBatchAsync(action.Id, batch with { Items = items }, cancellationToken),
             Logger
         );

@@ -113,7 +113,6 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ShopScanStore>()
             .AddSingleton<ShopScanOverviewStore>()
             .AddSingleton<CertificateStore>()
-            .AddSingleton<BulkWriteSize>()
             .AddSingleton<ChangedCampaigns>()
             .AddSingleton<BarcodeStore>()
             .AddSingleton<ReadinessStore>()

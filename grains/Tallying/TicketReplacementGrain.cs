@@ -131,9 +131,9 @@ internal sealed class TicketReplacementGrain(
     {
         await ResumeAsync();
 
-        // This changes nothing if the certificate has been replaced, because it is then revoked already.
+        // A certificate that has been replaced is revoked already, so only such a one needs the queries below.
         var status = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign, unless);
-        if (status is not (RevokeStatus.Revoked or RevokeStatus.AlreadyRevoked))
+        if (status is not RevokeStatus.AlreadyRevoked)
         {
             return status;
         }

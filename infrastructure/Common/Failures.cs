@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Net.Sockets;
+using System.Threading.Channels;
 
 namespace Actors;
 
@@ -40,6 +41,10 @@ public static class Failures
         exception is DependencyUnavailableException or DirectoryNotFoundException
         || (exception is IOException && Array.IndexOf(s_diskErrorCodes, exception.HResult) >= 0);
 
+    /// <summary>Returns whether the exception is a temporary failure of the storage or the silos.</summary>
+    public static bool IsOutage(Exception exception) =>
+        IsDependencyUnavailable(exception) || exception is TimeoutException or OrleansException;
+
     /// <summary>Returns whether a process ran out of memory, even if a library has wrapped the exception.</summary>
     public static bool IsOutOfMemory(Exception exception) => exception.GetBaseException() is OutOfMemoryException;
 
@@ -57,6 +62,8 @@ public static class Failures
             _ when IsDependencyUnavailable(exception) => false,
             TimeoutException or DbException or SocketException => false,
             OperationCanceledException or ObjectDisposedException or OutOfMemoryException => false,
+            // A Batcher has been disposed, because the process is stopping.
+            ChannelClosedException => false,
             Orleans.Serialization.UnavailableExceptionFallbackException => false,
             { InnerException: { } cause } => IsCausedByInvalidItem(cause),
             _ => true,

@@ -43,6 +43,21 @@ public sealed class FanOut(int limit)
         return calls.GetCountOrThrow();
     }
 
+    /// <summary>Returns the result of a call for each item, in order. It stops at the first failure.</summary>
+    public static async Task<ImmutableArray<TResult>> SelectAsync<T, TResult>(
+        IEnumerable<T> items,
+        Func<T, Task<TResult>> call
+    )
+    {
+        var results = new List<TResult>();
+        foreach (var chunk in items.Chunk(DefaultLimit))
+        {
+            results.AddRange(await Task.WhenAll(chunk.Select(call)));
+        }
+
+        return [.. results];
+    }
+
     /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
     public static Task ForEachSequentiallyAsync<T>(
         IReadOnlyCollection<T> items,

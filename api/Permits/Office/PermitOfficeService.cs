@@ -8,6 +8,7 @@ internal sealed class PermitOfficeService(
     PermitRegister register,
     DossierSourceStore sources,
     IOptions<PermitOptions> options,
+    BulkWriteSize writeSize,
     StaffActions actions
 )
 {
@@ -88,15 +89,18 @@ internal sealed class PermitOfficeService(
             }
 
             ActorContext.SetOperation(ParentOperation.BulkAction);
-            var keys = register
+            var keys = await register
                 .ReadAllAsync(CancellationToken.None)
                 .Where(permit => permit.Record.Details?.Find(id) is not null)
-                .Select(permit => permit.Record.Key);
-            await foreach (var batch in keys.Chunk(FanOut.DefaultLimit))
-            {
-                await Task.WhenAll(batch.Select(key => grains.GetDossierGrain(key).RemoveDetailAsync(id)));
-            }
-
+                .Select(permit => permit.Record.Key)
+                .ToListAsync(CancellationToken.None);
+            await BulkInterruptions.ExplainAsync(() =>
+                BulkWrite.RunAsync(writeSize, keys.Count, progress: null, bulk => bulk.CallEachAsync(keys, async key =>
+                    {
+                        await grains.GetDossierGrain(key).RemoveDetailAsync(id);
+                        return key;
+                    }))
+            );
             await store.ChangeAsync(details => details.RemoveAll(detail => detail.Id == id), CancellationToken.None);
             return true;
         });

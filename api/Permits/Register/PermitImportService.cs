@@ -12,6 +12,7 @@ internal sealed class PermitImportService(
     WorkCalendar calendar,
     OfficeDetailStore officeDetails,
     ImportMemory memory,
+    BulkWriteSize writeSize,
     StaffActions actions,
     TimeProvider time
 )
@@ -61,20 +62,14 @@ internal sealed class PermitImportService(
                 );
 
                 ActorContext.SetOperation(ParentOperation.Import);
-                var id = Guid.NewGuid();
-                var size = plan.Permits.Count(IsWrite);
-                var saved = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);
-                var byLine = saved.ToDictionary(row => row.Source.Line);
-                var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
-
-                // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
-                var isRepeat = !rows.Exists(IsChange);
-                if (!isRepeat)
-                {
-                    await ConfirmUnchangedAsync(plan, id);
-                }
-
-                return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
+                return await BulkInterruptions.ExplainAsync(() =>
+                    BulkWrite.RunAsync(
+                        writeSize,
+                        plan.Permits.Count,
+                        saved => progress?.Report(saved),
+                        bulk => SaveAsync(bulk, table, plan)
+                    )
+                );
             },
             static result => AuditWords.SavedAndRefused(result.Rows.Count(IsChange), result.RejectedRows.Count)
         );
@@ -151,28 +146,22 @@ internal sealed class PermitImportService(
             ? permit.Row.RejectIfProblem(saved[line].Problem)
             : saved[permit.Row.Source.Line];
 
-    internal static async Task<List<TResult>> RunInBatchesAsync<TItem, TResult>(
-        IEnumerable<TItem> items,
-        Func<TItem, Task<TResult>> call,
-        IProgress<int>? progress
-    )
+    private async Task<ImportResult> SaveAsync(BulkWrite bulk, ImportTable table, PermitImportPlan plan)
     {
-        var results = new List<TResult>();
-        try
-        {
-            foreach (var batch in items.Chunk(FanOut.DefaultLimit))
-            {
-                results.AddRange(await Task.WhenAll(batch.Select(call)));
-                progress?.Report(results.Count);
-            }
+        var id = Guid.NewGuid();
+        var size = plan.Permits.Count(IsWrite);
+        var saved = await bulk.CallEachAsync(plan.Permits, permit => SaveAsync(permit, id, size));
+        var byLine = saved.ToDictionary(row => row.Source.Line);
+        var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
 
-            return results;
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception))
+        // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
+        var isRepeat = !rows.Exists(IsChange);
+        if (!isRepeat)
         {
-            var detail = Translatable("Because of an outage, only some permits were processed. Repeat this action.");
-            throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
+            await ConfirmUnchangedAsync(bulk, plan, id);
         }
+
+        return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
     }
 
     private async Task<PermitImportPlan> PlanAsync(ImportTable table, CancellationToken cancellationToken)
@@ -193,13 +182,13 @@ internal sealed class PermitImportService(
     }
 
     /// <summary>Keeps the undo of an earlier import from taking back what this one lists too (ADR 149).</summary>
-    private async Task ConfirmUnchangedAsync(PermitImportPlan plan, Guid importId)
+    private async Task ConfirmUnchangedAsync(BulkWrite bulk, PermitImportPlan plan, Guid importId)
     {
         var unchanged = plan
             .Permits.Where(permit => permit is { Row.Outcome: ImportOutcome.Unchanged, Number: not null })
             .Select(permit => ManualPermits.GetKey(permit.Number!.Value));
         var undoable = await register.ListUndoableKeysAsync(CancellationToken.None);
-        await RunInBatchesAsync(unchanged.Intersect(undoable, StringComparer.Ordinal), ConfirmAsync, progress: null);
+        await bulk.CallEachAsync(unchanged.Intersect(undoable, StringComparer.Ordinal).ToList(), ConfirmAsync);
 
         async Task<string> ConfirmAsync(string key)
         {

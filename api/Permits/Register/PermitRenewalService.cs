@@ -8,6 +8,7 @@ internal sealed class PermitRenewalService(
     PermitRegisterService permits,
     PermitKindStore kindStore,
     WorkCalendar calendar,
+    BulkWriteSize writeSize,
     StaffActions actions,
     TimeProvider time
 )
@@ -124,10 +125,10 @@ internal sealed class PermitRenewalService(
 
                 ActorContext.SetOperation(ParentOperation.BulkAction);
                 var id = Guid.NewGuid();
-                var results = await PermitImportService.RunInBatchesAsync(
-                    terms,
-                    item => RenewAsync(item.Id, item.Term, id, items.Count),
-                    progress: null
+                var results = await BulkInterruptions.ExplainAsync(() =>
+                    BulkWrite.RunAsync(writeSize, items.Count, progress: null, bulk =>
+                        bulk.CallEachAsync(terms, item => RenewAsync(item.Id, item.Term, id, items.Count))
+                    )
                 );
                 var changed = await register.ListImportedKeysAsync(id, CancellationToken.None);
                 return new PermitRenewals(results, changed.IsEmpty ? null : id);

@@ -6,6 +6,5 @@ public static class Outages
     /// <summary>
     /// Returns whether the exception is a temporary failure of the storage or the silos, so that the client can retry.
     /// </summary>
-    public static bool IsOutage(Exception exception) =>
-        Failures.IsDependencyUnavailable(exception) || exception is TimeoutException or OrleansException;
+    public static bool IsOutage(Exception exception) => Failures.IsOutage(exception);
 }

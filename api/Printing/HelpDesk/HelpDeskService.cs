@@ -213,7 +213,7 @@ internal sealed class HelpDeskService(
         var affected = files
             .Where(file => file.OverLimitAt is not null || byFile.GetValueOrDefault(file.Id)?.Unused > 0)
             .ToList();
-        var statuses = await GrainCallBatches.SelectAsync(affected, async file =>
+        var statuses = await FanOut.SelectAsync(affected, async file =>
             (file.Id, await ReadReleaseStatusAsync(file, byFile.GetValueOrDefault(file.Id)?.Sheets ?? 0))
         );
         return statuses.ToDictionary();

@@ -143,17 +143,13 @@ internal sealed class MemberImportService(
     private async Task<Guid?> SaveAsync(MemberImportPlan plan, IProgress<int>? progress)
     {
         var id = Guid.NewGuid();
-        try
+        if (
+            await BulkInterruptions.ExplainAsync(() =>
+                imports.SaveAsync(id, plan, ReportAsRows, CancellationToken.None)
+            )
+        )
         {
-            if (await imports.SaveAsync(id, plan, ReportAsRows, CancellationToken.None))
-            {
-                return plan.Changes.Count > 0 ? id : null;
-            }
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception))
-        {
-            var detail = Translatable("An outage interrupted the import. Import the same file again to continue.");
-            throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
+            return plan.Changes.Count > 0 ? id : null;
         }
 
         throw new ProblemException(

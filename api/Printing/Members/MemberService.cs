@@ -330,7 +330,7 @@ internal sealed class MemberService(
     {
         var usage = await quotas.ListUsageAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken);
         var months = usage.ToDictionary(month => month.Member);
-        return await GrainCallBatches.SelectAsync(owners, async owner =>
+        return await FanOut.SelectAsync(owners, async owner =>
         {
             var month = months[owner.Id];
             var isUnlimited = month.GetAllowance(options.Value, reservedSheets: 0) is null;

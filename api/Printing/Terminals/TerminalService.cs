@@ -78,7 +78,7 @@ internal sealed class TerminalService(
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
-        return await GrainCallBatches.SelectAsync(known, token => DescribeTerminalAsync(token, cancellationToken));
+        return await FanOut.SelectAsync(known, token => DescribeTerminalAsync(token, cancellationToken));
     }
 
     public async Task<TerminalResponse> GetTerminalAsync(

@@ -9,11 +9,10 @@ public sealed class MemberImportStore(
     QuotaStore quotas,
     MemberGroupStore groups,
     MemberChangeWriter writer,
+    BulkWriteSize writeSize,
     TimeProvider time
 )
 {
-    internal const int BatchSize = 500;
-
     private const int MaxListed = 1_000;
     private const int MaxUndoAttempts = 3;
 
@@ -46,49 +45,16 @@ public sealed class MemberImportStore(
     /// <summary>Saves a plan. After an interruption, a new plan for the same file contains the rest.</summary>
     /// <param name="onSaved">Receives the number of changes saved so far, after each batch.</param>
     /// <returns>False if it stopped at a batch whose members have changed since the plan was made.</returns>
-    public async Task<bool> SaveAsync(
+    /// <exception cref="BulkWriteInterruptedException">An outage has stopped it.</exception>
+    public Task<bool> SaveAsync(
         Guid id,
         MemberImportPlan plan,
         Action<int> onSaved,
         CancellationToken cancellationToken
-    )
-    {
-        var total = plan.Changes.Count;
-        await tables.WriteAsync(
-            "INSERT INTO print_import (id, started_at, saved, remaining) VALUES (@id, @now, 0, @total)",
-            new
-            {
-                id,
-                now = time.GetUtcNow(),
-                total,
-            },
-            cancellationToken
+    ) =>
+        BulkWrite.RunAsync(writeSize, plan.Changes.Count, onSaved, bulk =>
+            SaveAsync(bulk, id, plan, cancellationToken)
         );
-        await MarkAsActiveAsync(plan.ListedIds, cancellationToken);
-
-        var groupIds = await groups.SaveImportedAsync(id, plan.Groups, cancellationToken);
-        var changes = plan.Changes.Select(change => change with { NewTerms = change.NewTerms.WithGroupIds(groupIds) });
-
-        var saved = 0;
-        foreach (var batch in MemberChangeUnits.Batch(changes, BatchSize))
-        {
-            saved += batch.Count;
-            if (!await writer.SaveAsync(id, batch, remaining: total - saved, cancellationToken))
-            {
-                return false;
-            }
-
-            onSaved(saved);
-        }
-
-        // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
-        if (total > 0)
-        {
-            await ConfirmEarlierChangesAsync(id, plan, cancellationToken);
-        }
-
-        return true;
-    }
 
     /// <summary>Returns the latest import, unless it has finished or was undone.</summary>
     public ValueTask<UnfinishedMemberImport?> FindUnfinishedAsync(CancellationToken cancellationToken) =>
@@ -196,6 +162,48 @@ public sealed class MemberImportStore(
         );
     }
 
+    private async Task<bool> SaveAsync(
+        BulkWrite bulk,
+        Guid id,
+        MemberImportPlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var total = plan.Changes.Count;
+        await tables.WriteAsync(
+            "INSERT INTO print_import (id, started_at, saved, remaining) VALUES (@id, @now, 0, @total)",
+            new
+            {
+                id,
+                now = time.GetUtcNow(),
+                total,
+            },
+            cancellationToken
+        );
+        await MarkAsActiveAsync(plan.ListedIds, cancellationToken);
+
+        var groupIds = await groups.SaveImportedAsync(id, plan.Groups, cancellationToken);
+        var changes = plan.Changes.Select(change => change with { NewTerms = change.NewTerms.WithGroupIds(groupIds) });
+
+        foreach (var batch in MemberChangeUnits.Batch(changes, bulk.BatchSize))
+        {
+            if (!await writer.SaveAsync(id, batch, remaining: total - bulk.Saved - batch.Count, cancellationToken))
+            {
+                return false;
+            }
+
+            bulk.ReportSaved(batch.Count);
+        }
+
+        // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
+        if (total > 0)
+        {
+            await ConfirmEarlierChangesAsync(id, plan, cancellationToken);
+        }
+
+        return true;
+    }
+
     /// <summary>Marks the earlier changes that an import asks for again, although it has no change for them.</summary>
     /// <remarks>
     /// A row says nothing about a block by staff. A member who is removed a second time had another ID by then.
@@ -206,7 +214,7 @@ public sealed class MemberImportStore(
             "UPDATE print_import_change SET confirmed_by = @id WHERE confirmed_by IS NULL AND import_id <> @id";
         var termsSql = plan.StatesTerms ? "old_as_imported IS DISTINCT FROM new_as_imported" : "FALSE";
         var changed = plan.Changes.Select(change => change.Member).OfType<long>();
-        foreach (var batch in plan.ListedIds.Except(changed).Chunk(BatchSize))
+        foreach (var batch in plan.ListedIds.Except(changed).Chunk(writeSize.Current))
         {
             await WriteAsync(
                 $"""
@@ -220,7 +228,7 @@ public sealed class MemberImportStore(
 
         var numbers = tables.JsonRowsSql("@rows", "union_number text, student_number text");
         var removed = plan.Changes.Where(change => change.New is null).Select(change => change.Old!);
-        foreach (var batch in removed.Chunk(BatchSize))
+        foreach (var batch in removed.Chunk(writeSize.Current))
         {
             await WriteAsync(
                 $"""
@@ -237,7 +245,7 @@ public sealed class MemberImportStore(
 
     private async Task MarkAsActiveAsync(IEnumerable<long> ids, CancellationToken cancellationToken)
     {
-        foreach (var batch in ids.Chunk(BatchSize))
+        foreach (var batch in ids.Chunk(writeSize.Current))
         {
             await tables.WriteAsync(
                 $"""

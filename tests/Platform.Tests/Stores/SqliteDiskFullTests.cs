@@ -26,7 +26,12 @@ public sealed class SqliteDiskFullTests : IDisposable
         var written = new List<Guid>();
         using (var tables = new SqliteTables(_database.TablesConnectionString, new StorageHealth(), MaxDatabasePages))
         {
-            using var log = new TallyLog(tables, new(TimeProvider.System), TimeProvider.System);
+            using var log = new TallyLog(
+                tables,
+                new(TimeProvider.System),
+                new(tables, TimeProvider.System),
+                TimeProvider.System
+            );
             while (tables.WriteProblem is null)
             {
                 var row = SampleScanLogRows.Create();
@@ -47,7 +52,12 @@ public sealed class SqliteDiskFullTests : IDisposable
         }
 
         using var unlimitedTables = new SqliteTables(_database.TablesConnectionString, new StorageHealth());
-        using var reopenedLog = new TallyLog(unlimitedTables, new(TimeProvider.System), TimeProvider.System);
+        using var reopenedLog = new TallyLog(
+            unlimitedTables,
+            new(TimeProvider.System),
+            new(unlimitedTables, TimeProvider.System),
+            TimeProvider.System
+        );
         Assert.True(await unlimitedTables.ProbeAsync(Cancellation));
         Assert.Equal(
             written,

@@ -233,7 +233,7 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
         var import = new ImportToUndo(Guid.NewGuid(), AddedTypes: [], RestoresBarcodeSetting: null);
         await Journal.StartAsync(Slug, import.Id, new([]), "file", Cancellation);
         await Journal.SetStateAsync(import.Id, ImportState.Undoing, Cancellation);
-        var unknown = Enumerable.Range(0, BulkActionStore.BatchSize).Select(_ => Guid.NewGuid());
+        var unknown = Enumerable.Range(0, BulkWriteSize.Small).Select(_ => Guid.NewGuid());
         Guid[] ids = [_bad, _tickets[1], .. unknown, _tickets[2]];
         var command = new BulkCommand(kind, Import: kind is BulkActionKind.UndoImport ? import : null);
         long? revision = kind is BulkActionKind.Block ? 1 : null;
@@ -247,7 +247,7 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
 
     private async Task<BulkAction> StartAndStallAsync(BulkActionKind kind)
     {
-        const int Total = BulkActionStore.BatchSize + 3;
+        const int Total = BulkWriteSize.Small + 3;
         shared.BrokenTickets.TimeOut(_bad);
         var action = await AddAsync(kind);
         await GetGrain(action).StartAsync();

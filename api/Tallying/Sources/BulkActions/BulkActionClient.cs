@@ -130,7 +130,7 @@ internal sealed class BulkActionClient(
     )
     {
         var tickets = new Dictionary<Guid, CertificateInfo>();
-        foreach (var batch in ids.Chunk(BulkActionStore.BatchSize))
+        foreach (var batch in ids.Chunk(BulkWriteSize.Small))
         {
             try
             {

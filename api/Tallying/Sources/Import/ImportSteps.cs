@@ -57,29 +57,11 @@ internal sealed class ImportSteps(
         var supervisor = new ImportSupervisor(access, progress, tickets, replacements, actions);
         try
         {
-            return await writer.ApplyAsync(access.Slug, id, plan, supervisor);
+            return await BulkInterruptions.ExplainAsync(() => writer.ApplyAsync(access.Slug, id, plan, supervisor));
         }
         catch (ImportUndoneException)
         {
             throw new ProblemException(s_undone);
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception))
-        {
-            var detail = Translatable(
-                "An outage interrupted the import. Rows saved: {done} of {total}. Import the same file again to "
-                    + "continue. No attendee gets a second ticket.",
-                supervisor.SavedRows,
-                plan.Rows.Count
-            );
-            throw new ProblemException(
-                Problem.Unavailable,
-                detail,
-                ("processedRows", supervisor.SavedRows),
-                ("rowCount", plan.Rows.Count)
-            )
-            {
-                Cause = exception,
-            };
         }
     }
 }

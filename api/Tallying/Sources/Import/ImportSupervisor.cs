@@ -25,8 +25,6 @@ internal sealed class ImportSupervisor(
         new(TallyProblems.BarcodeTaken.Code, TallyProblems.BarcodeTaken.Title),
     ];
 
-    public int SavedRows { get; private set; }
-
     public async Task<PlannedRow> TransferAsync(PlannedRow row)
     {
         try
@@ -60,11 +58,7 @@ internal sealed class ImportSupervisor(
             ? FindSaveProblem(refusal.Code) ?? new(refusal.Code, refusal.Title)
             : null;
 
-    public void ReportProgress(int savedRows)
-    {
-        SavedRows = savedRows;
-        progress?.Report(savedRows);
-    }
+    public void ReportProgress(int savedRows) => progress?.Report(savedRows);
 
     private static ImportProblem? FindSaveProblem(string code) =>
         Array.Find(s_saveProblems, known => known.Code == code);

@@ -52,7 +52,7 @@ internal sealed class WithdrawalService(
         EnsureWithinLimit(ids.Count);
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
         var items = new List<BulkItem>();
-        foreach (var batch in ids.Distinct().Chunk(BulkActionStore.BatchSize))
+        foreach (var batch in ids.Distinct().Chunk(BulkWriteSize.Small))
         {
             var found = await usages.ReadAsync(slug, batch, cancellationToken);
             items.AddRange(
@@ -106,7 +106,7 @@ internal sealed class WithdrawalService(
     private async Task<List<BulkItem>> SelectAsync(IEnumerable<Guid> ids)
     {
         var items = new List<BulkItem>();
-        foreach (var batch in ids.Distinct().Chunk(BulkActionStore.BatchSize))
+        foreach (var batch in ids.Distinct().Chunk(BulkWriteSize.Small))
         {
             var replaced = await usages.ListWithReplacementAsync(batch, CancellationToken.None);
             items.AddRange(

@@ -73,7 +73,10 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
         if (changes.Count > 0)
         {
             var rowsPerAttendee = 1 + changes.Average(change => change.Attendee.Rows.Count);
-            HasFewScans = changes.Count(change => change.Attendee.Rows.Count == 0) * 2 > changes.Count;
+            var unscanned = changes.Count(change =>
+                change.Attendee.Rows.All(row => row.Scan.Type is TallyEventType.Revoked)
+            );
+            HasFewScans = unscanned * 2 > changes.Count;
             ChangeBatchSize = Math.Clamp((int)(TargetRowsPerBatch / rowsPerAttendee), 1, LargeBatchSize);
             ScanBatchSize =
                 _batchCount < MaxSmallBatches

@@ -13,7 +13,6 @@ public sealed class ChangedCampaigns(TimeProvider time)
     private readonly HashSet<string> _due = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (long Since, int Count)> _waitingScans = new(StringComparer.Ordinal);
     private long _scanCount;
-    private long? _lastScanAt;
 
     /// <summary>The number of scans that this process has stored since it started.</summary>
     internal long ScanCount => Interlocked.Read(ref _scanCount);
@@ -26,15 +25,6 @@ public sealed class ChangedCampaigns(TimeProvider time)
             {
                 return _due.Count == 0 && _waitingScans.Count == 0;
             }
-        }
-    }
-
-    /// <summary>Returns whether this process has recently stored a scan of any campaign.</summary>
-    internal bool HasScansWithin(TimeSpan period)
-    {
-        lock (_lock)
-        {
-            return _lastScanAt is { } last && time.GetElapsedTime(last) < period;
         }
     }
 
@@ -53,7 +43,6 @@ public sealed class ChangedCampaigns(TimeProvider time)
         Interlocked.Add(ref _scanCount, count);
         lock (_lock)
         {
-            _lastScanAt = time.GetTimestamp();
             _waitingScans[campaign] = _waitingScans.TryGetValue(campaign, out var waiting)
                 ? (waiting.Since, waiting.Count + count)
                 : (time.GetTimestamp(), count);

@@ -43,15 +43,17 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     private readonly Tables _tables;
     private readonly ChangedCampaigns _changed;
+    private readonly BulkWriteSize _bulkWrites;
     private readonly TimeProvider _time;
     private readonly LogTailCache _tails;
     private readonly ConcurrentDictionary<string, LogWriter> _writers = new(StringComparer.Ordinal);
     private readonly Lock _createLock = new();
 
-    public TallyLog(Tables tables, ChangedCampaigns changed, TimeProvider time)
+    public TallyLog(Tables tables, ChangedCampaigns changed, BulkWriteSize bulkWrites, TimeProvider time)
     {
         _tables = tables;
         _changed = changed;
+        _bulkWrites = bulkWrites;
         _time = time;
         _tails = new(tables, time, LogTailCache.GetMaxRows(MemoryBudget.ForCurrentProcess()));
     }
@@ -61,7 +63,16 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
     /// here, before it is queued.
     /// </remarks>
-    public Task<long?> AppendAsync(TallyRow row) => GetWriter(row.Scan.Campaign).AppendAsync(row, ToColumnValues(row));
+    public Task<long?> AppendAsync(TallyRow row)
+    {
+        // No visitor waits for the row of a revocation, so revoking many tickets must not make its own batches small.
+        if (row.Scan.Type is not TallyEventType.Revoked)
+        {
+            _bulkWrites.RecordScan();
+        }
+
+        return GetWriter(row.Scan.Campaign).AppendAsync(row, ToColumnValues(row));
+    }
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync(

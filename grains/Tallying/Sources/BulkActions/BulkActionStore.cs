@@ -3,9 +3,6 @@ namespace Actors.Tallying.Sources;
 /// <summary>Stores bulk actions with their tickets and results, which are too many for grain state.</summary>
 public sealed class BulkActionStore(Tables tables, TimeProvider time)
 {
-    /// <summary>Scans wait for each write, and a crash repeats at most this many tickets.</summary>
-    public const int BatchSize = 200;
-
     private const int MaxListed = 20;
     private const string SelectSql = "SELECT id, campaign, command, requested_at, finished_at FROM tally_bulk_action";
 
@@ -30,7 +27,8 @@ public sealed class BulkActionStore(Tables tables, TimeProvider time)
             },
             cancellationToken
         );
-        foreach (var batch in items.Chunk(BatchSize))
+        var all = items.ToList();
+        foreach (var batch in all.Chunk(BulkWriteSize.GetStepSize(all.Count)))
         {
             await tables.WriteAsync(
                 """

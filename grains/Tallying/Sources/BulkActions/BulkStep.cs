@@ -9,11 +9,13 @@ internal sealed partial class BulkStep(
     BulkItem[] items,
     bool followsDeferred,
     bool isLastAttempt,
+    int concurrency,
     Func<BulkItem[], Task> save,
     ILogger logger
 )
 {
     private readonly ConcurrentDictionary<Guid, BulkItem> _results = new();
+    private readonly ILookup<Guid, BulkItem> _selected = items.ToLookup(item => item.Certificate);
 
     /// <summary>Whether any ticket so far is waiting for a retry.</summary>
     public bool HasDeferred { get; private set; } = followsDeferred;
@@ -28,7 +30,7 @@ internal sealed partial class BulkStep(
                 .Select(item => item.Certificate),
         ];
 
-    public BulkItem GetSelected(Guid id) => items.First(item => item.Certificate == id);
+    public BulkItem GetSelected(Guid id) => _selected[id].First();
 
     /// <summary>Stores the changes that are about to be made, so that they still count after a crash.</summary>
     public async Task BeginAsync(IEnumerable<BulkItem> planned)
@@ -76,7 +78,7 @@ internal sealed partial class BulkStep(
 
     public Task RunEachAsync(Guid[] ids, Func<Guid, Task> process, CancellationToken cancellationToken)
     {
-        return FanOut.RunAndCountAsync(ids, FanOut.DefaultLimit, TryProcessAsync, cancellationToken);
+        return FanOut.RunAndCountAsync(ids, concurrency, TryProcessAsync, cancellationToken);
 
         async Task<bool> TryProcessAsync(Guid id)
         {

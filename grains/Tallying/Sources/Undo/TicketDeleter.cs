@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying.Sources;
 
 /// <summary>Deletes certificates, and their emails. The attendee list follows by itself.</summary>
-public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, OutboxStore outbox)
+public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, OutboxStore outbox, BulkWriteSize writeSize)
 {
     /// <summary>Deletes a batch, and returns the UUIDs that are deleted now. It can be repeated.</summary>
     /// <param name="onlyIfUntouched">See <see cref="ICertificateGrain.DeleteAsync"/>.</param>
@@ -24,7 +24,7 @@ public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, Outb
         var deleted = new ConcurrentQueue<Guid>();
         var options = new ParallelOptions
         {
-            MaxDegreeOfParallelism = FanOut.DefaultLimit,
+            MaxDegreeOfParallelism = writeSize.ConcurrentCalls,
             CancellationToken = cancellationToken,
         };
         await Parallel.ForEachAsync(ids, options, async (id, _) =>

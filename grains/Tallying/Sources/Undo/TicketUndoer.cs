@@ -10,10 +10,11 @@ public sealed class TicketUndoer(
     TicketUsageStore usages,
     TicketCountStore typeUsages,
     EventSessionStore sessions,
-    TicketDeleter deleter
+    TicketDeleter deleter,
+    BulkWriteSize writeSize
 )
 {
-    private static readonly ParallelOptions s_parallel = new() { MaxDegreeOfParallelism = FanOut.DefaultLimit };
+    private ParallelOptions Concurrency => new() { MaxDegreeOfParallelism = writeSize.ConcurrentCalls };
 
     /// <summary>Returns the import's tickets. Added ones come first, because undoing them frees barcodes.</summary>
     public async Task<List<BulkItem>> ListTicketsAsync(Guid import, CancellationToken cancellationToken)
@@ -37,7 +38,7 @@ public sealed class TicketUndoer(
         var items = await ListTicketsAsync(import, cancellationToken);
         foreach (var group in items.GroupBy(item => item.WasAdded is true, item => item.Certificate))
         {
-            foreach (var batch in group.Chunk(BulkActionStore.BatchSize))
+            foreach (var batch in group.Chunk(BulkWriteSize.Small))
             {
                 foreach (var step in await PlanAsync(campaign, batch, group.Key, cancellationToken))
                 {
@@ -100,7 +101,7 @@ public sealed class TicketUndoer(
         var toRemove = steps.Where(step => step.Outcome is UndoOutcome.Removed).Select(step => step.Ticket.Id).ToList();
         var removed = await deleter.DeleteAsync(campaign, toRemove, onlyIfUntouched: true, cancellationToken);
         var results = new UndoStep[steps.Length];
-        await Parallel.ForAsync(0, steps.Length, s_parallel, async (index, _) =>
+        await Parallel.ForAsync(0, steps.Length, Concurrency, async (index, _) =>
         {
             var step = steps[index];
             var isDone =
@@ -157,7 +158,7 @@ public sealed class TicketUndoer(
     }
 
     private Task FinishReplacementsAsync(string campaign, IEnumerable<Guid> certificates) =>
-        Parallel.ForEachAsync(certificates, s_parallel, async (id, _) =>
+        Parallel.ForEachAsync(certificates, Concurrency, async (id, _) =>
             await tickets.FinishReplacementAsync(campaign, id)
         );
 

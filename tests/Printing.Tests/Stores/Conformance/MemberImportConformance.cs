@@ -246,7 +246,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Save_InterruptedAfterABatch_SaysSoAndIsResumedByTheSameFile()
     {
-        const int Total = MemberImportStore.BatchSize + 20;
+        const int Total = BulkWriteSize.Small + 20;
         await Imports.ImportAsync(MemberLists.CreateRows(Total, number => number));
 
         // Members swap numbers with those at the other end of the file.
@@ -255,7 +255,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         await Assert.ThrowsAsync<IOException>(() =>
             Imports.SaveAsync(Guid.NewGuid(), plan, _ => throw new IOException("Interrupted."), Cancellation)
         );
-        Assert.Equal(new(Now, MemberImportStore.BatchSize, Total), await Imports.FindUnfinishedAsync(Cancellation));
+        Assert.Equal(new(Now, BulkWriteSize.Small, Total), await Imports.FindUnfinishedAsync(Cancellation));
         var rest = await Imports.ImportAsync(rows);
 
         Assert.Equal(20, (await Imports.ListUndoableUnitsAsync(rest, Cancellation)).Length);

@@ -14,7 +14,7 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
     [Fact]
     public async Task BulkAction_FromItsFirstBatchToItsDeletion_KeepsItsResultsAndCounts()
     {
-        const int Total = BulkActionStore.BatchSize + 1;
+        const int Total = BulkWriteSize.Small + 1;
         var clock = new TestClock();
         var store = new BulkActionStore(Storage.GetService<Tables>(), clock);
         var items = Enumerable.Range(0, Total).Select(_ => new BulkItem(Guid.NewGuid())).ToList();

@@ -7,22 +7,37 @@ public sealed class ImportWriter(
     Tickets tickets,
     ImportBaselineStore baselineStore,
     ImportProgressStore progressStore,
-    ImportJournal journal
+    ImportJournal journal,
+    BulkWriteSize writeSize
 )
 {
-    private const int ProgressSteps = 20;
     private const int MaxConcurrentTransfers = 16;
 
     /// <summary>Returns the plan as it was carried out. A ticket that has changed since can refuse its row.</summary>
     /// <param name="id">The result of <see cref="ImportJournal.StartAsync"/>.</param>
     /// <exception cref="ImportUndoneException">An undo has stopped the import.</exception>
-    public async Task<ImportPlan> ApplyAsync(string slug, Guid id, ImportPlan plan, IImportSupervisor supervisor)
+    /// <exception cref="BulkWriteInterruptedException">An outage has stopped the import.</exception>
+    public Task<ImportPlan> ApplyAsync(string slug, Guid id, ImportPlan plan, IImportSupervisor supervisor) =>
+        BulkWrite.RunAsync(writeSize, plan.Rows.Count, supervisor.ReportProgress, bulk =>
+            ApplyAsync(bulk, slug, id, plan, supervisor)
+        );
+
+    private async Task<ImportPlan> ApplyAsync(
+        BulkWrite bulk,
+        string slug,
+        Guid id,
+        ImportPlan plan,
+        IImportSupervisor supervisor
+    )
     {
         ActorContext.SetOperation(ParentOperation.Import);
         var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
-        var batchSize = Math.Clamp(plan.Rows.Count / ProgressSteps, BulkWriteSize.Small, BulkWriteSize.Large);
         var done = new List<PlannedRow>(plan.Rows.Count);
-        foreach (var batch in plan.Rows.Chunk(batchSize))
+        await bulk.WriteAsync(plan.Rows, WriteAsync);
+        await journal.FinishAsync(slug, id);
+        return plan with { Rows = done };
+
+        async Task WriteAsync(PlannedRow[] batch)
         {
             // Each step replaces the rows of the batch with their results.
             await journal.RecordAsync(slug, id, batch, plan.Baselines);
@@ -35,11 +50,7 @@ public sealed class ImportWriter(
             await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
             done.AddRange(batch);
             await progressStore.UpdateAsync(slug, import, done.Count, CancellationToken.None);
-            supervisor.ReportProgress(done.Count);
         }
-
-        await journal.FinishAsync(slug, id);
-        return plan with { Rows = done };
     }
 
     private static List<(int Index, PlannedRow Row)> Find(PlannedRow[] batch, params ImportOutcome[] outcomes) =>
@@ -81,7 +92,7 @@ public sealed class ImportWriter(
         await FanOut.ForEachByKeyAsync(
             Find(batch, ImportOutcome.Updated, ImportOutcome.Blocked).ToAsyncEnumerable(),
             entry => entry.Row.CertificateId,
-            FanOut.DefaultLimit,
+            writeSize.ConcurrentCalls,
             async entry =>
             {
                 var outcome = await tickets.ChangeAsync(slug, entry.Row.CertificateId, entry.Row.ToEdit());

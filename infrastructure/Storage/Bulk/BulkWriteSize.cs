@@ -1,0 +1,46 @@
+namespace Actors.Storage;
+
+/// <summary>Decides how many records an import, an undo or a bulk action writes together (ADR 92).</summary>
+/// <remarks>
+/// SQLite writes every changed page at each commit, and random keys change most pages of an index. Few large
+/// transactions therefore write far less, but a scan waits for the running one. PostgreSQL has neither effect.
+/// </remarks>
+public sealed class BulkWriteSize(Tables tables, TimeProvider time)
+{
+    public const int Small = 200;
+    public const int Large = 5_000;
+
+    /// <summary>Each call holds an activation in memory, and all must be answered within the timeout of a call.</summary>
+    public const int MaxConcurrentCalls = 1_000;
+
+    private const int ProgressSteps = 20;
+    private const long NoScan = long.MinValue;
+
+    internal static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(30);
+
+    private long _lastScanAt = NoScan;
+
+    /// <summary>The most rows for one transaction.</summary>
+    public int Current => PrefersLarge ? Large : Small;
+
+    /// <summary>How many records to change at once through their own grains, whose writes then share a transaction.</summary>
+    public int ConcurrentCalls => PrefersLarge ? MaxConcurrentCalls : FanOut.DefaultLimit;
+
+    private bool PrefersLarge
+    {
+        get
+        {
+            var lastScanAt = Volatile.Read(ref _lastScanAt);
+            return !tables.IsPostgres && (lastScanAt == NoScan || time.GetElapsedTime(lastScanAt) >= QuietPeriod);
+        }
+    }
+
+    /// <summary>Returns how many records a step of background work takes. A crash repeats at most that many.</summary>
+    public static int GetStepSize(int total) => Math.Clamp(total / ProgressSteps, Small, MaxConcurrentCalls);
+
+    /// <summary>Returns the size of the next batch. Little work is split too, so that its progress can be shown.</summary>
+    public int GetBatchSize(int total) => Math.Clamp(total / ProgressSteps, Small, Current);
+
+    /// <summary>Keeps the batches small for a while, because more scans are likely.</summary>
+    public void RecordScan() => Volatile.Write(ref _lastScanAt, time.GetTimestamp());
+}
