@@ -43,6 +43,9 @@ public enum AdvisoryLock
     /// <summary>The sweep for unreached users, whose runs would lock the same rows in different orders.</summary>
     UnreachedUsers = 740,
 
+    /// <summary>The writes of many permits or expiry reminders, which would lock rows in different orders.</summary>
+    PermitsAndReminders = 860,
+
     /// <summary>The staff accounts and their passkeys.</summary>
     StaffAccounts = 3600,
 }

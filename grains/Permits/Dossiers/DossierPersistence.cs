@@ -6,6 +6,7 @@ namespace Actors.Permits;
 /// <summary>
 /// Writes and deletes dossiers for <see cref="DossierGrain"/>, and keeps erased or expired ones from returning.
 /// </summary>
+/// <remarks>Grains that are called together share their queries.</remarks>
 internal sealed class DossierPersistence(
     DossierStore dossiers,
     PermitStore permits,
@@ -13,25 +14,46 @@ internal sealed class DossierPersistence(
     WorkCalendar calendar,
     OrganisationProvider organisation,
     TimeProvider time
-)
+) : IDisposable
 {
+    private readonly Batcher<string, DossierParts> _reads = new(
+        keys => dossiers.ReadPartsAsync(keys, CancellationToken.None),
+        BulkWriteSize.MaxConcurrentCalls
+    );
+    private readonly Batcher<string, FormerUse> _formerUses = new(
+        keys => ReadFormerUsesAsync(dossiers, erasures, keys),
+        BulkWriteSize.MaxConcurrentCalls
+    );
+    private readonly Batcher<long, bool> _lookupDeletions = new(
+        numbers => DeleteLookupsAsync(permits, numbers),
+        BulkWriteSize.MaxConcurrentCalls
+    );
+
+    public void Dispose()
+    {
+        _reads.Dispose();
+        _formerUses.Dispose();
+        _lookupDeletions.Dispose();
+    }
+
     public async Task<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken) =>
-        await dossiers.ReadAsync(key, cancellationToken);
+        (await _reads.AddAsync(key).WaitAsync(cancellationToken)).Decode();
 
     /// <summary>Decides whether a dossier that is not stored may be created.</summary>
     public async Task<SaveDossierStatus> GetCreateStatusAsync(string key, Dossier incoming)
     {
-        if (await erasures.FindAsync(DossierErasureKinds.Dossier, key, CancellationToken.None) is not null)
+        var former = await _formerUses.AddAsync(key);
+        if (former.IsErased)
         {
             return SaveDossierStatus.Erased;
         }
 
-        if (await dossiers.FindMergedKeyAsync(key, CancellationToken.None) is not null)
+        if (former.IsMerged)
         {
             return SaveDossierStatus.NumberTaken;
         }
 
-        if (await dossiers.FindExpiryTimeAsync(key, CancellationToken.None) is not { } expiredAt)
+        if (former.ExpiredAt is not { } expiredAt)
         {
             return SaveDossierStatus.Saved;
         }
@@ -70,9 +92,7 @@ internal sealed class DossierPersistence(
     {
         if (old.Record.Number is { } number)
         {
-            await Tables.DeleteInBatchesAsync(limit =>
-                permits.DeleteLookupsAsync(number, limit, CancellationToken.None)
-            );
+            await _lookupDeletions.AddAsync(number);
         }
     }
 
@@ -83,4 +103,32 @@ internal sealed class DossierPersistence(
         var events = PermitWebhookEvents.FromRemoval(old, removal);
         await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, removal, events);
     }
+
+    private static async Task<FormerUse[]> ReadFormerUsesAsync(
+        DossierStore store,
+        ErasureStore erasureStore,
+        List<string> keys
+    )
+    {
+        var erased = await erasureStore.ListRequestedAsync(DossierErasureKinds.Dossier, keys, CancellationToken.None);
+        var merged = await store.ListMergedKeysAsync(keys, CancellationToken.None);
+        var expired = await store.FindExpiryTimesAsync(keys, CancellationToken.None);
+        return
+        [
+            .. keys.Select(key => new FormerUse(
+                erased.Contains(key),
+                merged.Contains(key, StringComparer.Ordinal),
+                expired.TryGetValue(key, out var at) ? at : null
+            )),
+        ];
+    }
+
+    private static async Task<bool[]> DeleteLookupsAsync(PermitStore store, List<long> numbers)
+    {
+        await Tables.DeleteInBatchesAsync(limit => store.DeleteLookupsAsync(numbers, limit, CancellationToken.None));
+        return new bool[numbers.Count];
+    }
+
+    /// <summary>What has become of an earlier dossier with the same key.</summary>
+    private sealed record FormerUse(bool IsErased, bool IsMerged, DateTimeOffset? ExpiredAt);
 }

@@ -8,86 +8,58 @@ namespace Actors.Permits;
 /// Stores dossiers with their alerts and permits. Only the dossier's grain writes them. Lists and reports read them
 /// directly.
 /// </summary>
-public sealed class DossierStore(Tables tables, Totals totals)
+/// <remarks>Concurrent writes share a transaction and its statements, and so do concurrent deletions.</remarks>
+public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
 {
     private const int KeyPageSize = 5_000;
-    private const string Columns =
-        "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
-        + "processed_at, starts, ends, nationality, faults, origin, record, "
-        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key, transfers, name_key, "
-        + "replaced_sheets, kind";
-    private const string ValuesSql =
-        "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
-        + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
-        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey, @Transfers, @nameKey, "
-        + "@ReplacedSheets, @Kind";
-    private const string InsertSql =
-        $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
-    private const string UpdateSql =
-        $"UPDATE permit_case SET ({Columns}) = ({ValuesSql}) WHERE key = @key AND version = @Version - 1";
-
-    /// <summary>
-    /// A SQL condition that is true if this transaction wrote the dossier row, which it detects by a random etag. The
-    /// transaction's other statements include it, so that they do nothing after a version conflict.
-    /// </summary>
-    private const string WasWrittenSql = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
-    private const string InsertPermitSql = $"""
-        INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWrittenSql};
-        """;
 
     /// <summary>A SQL condition for a dossier from another source. Two ranges let it use the index.</summary>
     private const string HasOtherOriginSql = "(origin < @origin OR origin > @origin)";
     private const string FaultyDossierColumns = "key, group_id, group_label, saved_at, faults";
-    private const string AlertColumnDefinitions =
-        "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
-        + "snoozed_until bigint, waiting_since bigint, instructors text, record bytea";
-    private static readonly string s_alertColumns = Tables.GetColumnNames(AlertColumnDefinitions);
 
     private readonly DossierFacts _facts = new(totals);
+    private readonly Batcher<DossierWrite, bool> _writes = new(
+        batch => RunAsync(tables.ForBatches, batch, write => write.Key, new DossierTransaction(tables, totals).Write),
+        BulkWriteSize.MaxConcurrentCalls
+    );
+    private readonly Batcher<DossierDeletion, bool> _deletions = new(
+        batch =>
+            RunAsync(
+                tables.ForBatches,
+                batch,
+                deletion => deletion.Key,
+                distinct => new DossierTransaction(tables, totals).Delete(distinct)
+            ),
+        BulkWriteSize.MaxConcurrentCalls
+    );
 
-    internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
+    /// <summary>Flushes the pending batches.</summary>
+    public void Dispose()
     {
-        // Use a single query to get a consistent snapshot. The part column is 0 for the dossier, 1 for an alert and 2
-        // for the permit.
-        var parts = await tables.ListAsync<PartRow>(
-            """
-            SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look, transfers, replaced_sheets
-            FROM permit_case WHERE key = @key
-            UNION ALL SELECT 1, code, record, 0, 0, NULL, 0, 0 FROM permit_alert WHERE key = @key
-            UNION ALL SELECT 2, 0, record, 0, 0, NULL, 0, 0 FROM permit WHERE key = @key ORDER BY part, code
+        _writes.Dispose();
+        _deletions.Dispose();
+    }
+
+    internal async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken) =>
+        (await ReadPartsAsync([key], cancellationToken))[0].Decode();
+
+    /// <summary>Returns the rows of each dossier, in the order of the keys.</summary>
+    internal async Task<DossierParts[]> ReadPartsAsync(List<string> keys, CancellationToken cancellationToken)
+    {
+        // Use a single query to get a consistent snapshot.
+        var isWanted = $"key IN {tables.JsonValuesSql("@keys")}";
+        var rows = await tables.ListAsync<DossierParts.Row>(
+            $"""
+            SELECT key, 0 AS part, 0 AS code, record, version, saved_at, next_look, transfers, replaced_sheets
+            FROM permit_case WHERE {isWanted}
+            UNION ALL SELECT key, 1, code, record, 0, 0, NULL, 0, 0 FROM permit_alert WHERE {isWanted}
+            UNION ALL SELECT key, 2, 0, record, 0, 0, NULL, 0, 0 FROM permit WHERE {isWanted}
             """,
-            new { key },
+            new { keys = ColumnTypes.ToJson(keys) },
             cancellationToken
         );
-        if (parts is not [{ Part: 0 } first, ..])
-        {
-            return null;
-        }
-
-        var document = DossierCodec.Decode<Document>(first.Record);
-        var (record, certificate, withdrawnAt, imports) = document;
-        return new StoredDossier(
-            record,
-            first.Version,
-            first.SavedAt,
-            first.NextLook,
-            certificate,
-            [.. parts.Where(part => part.Part == 1).Select(part => DossierCodec.Decode<PermitAlert>(part.Record))],
-            parts[^1] is { Part: 2 } permit ? DossierCodec.Decode<Permit>(permit.Record) : null
-        )
-        {
-            WithdrawnAt = withdrawnAt,
-            IsWithdrawnByDossier = document.IsWithdrawnByDossier,
-            Imports = [.. imports ?? []],
-            FormerImports = document.FormerImports,
-            MergedCertificates = document.MergedCertificates,
-            RevokedCertificates = [.. document.RevokedCertificates ?? []],
-            Transfers = first.Transfers,
-            ReplacedSheets = first.ReplacedSheets,
-            TransferredAt = document.TransferredAt,
-            RenewedAt = [.. document.RenewedAt ?? []],
-            FormerBirthDates = [.. document.FormerBirthDates ?? []],
-        };
+        var byKey = rows.ToLookup(row => row.Key, StringComparer.Ordinal);
+        return [.. keys.Select(key => new DossierParts(byKey[key]))];
     }
 
     /// <summary>Writes a dossier and replaces its alerts and its permit, in one transaction.</summary>
@@ -104,120 +76,16 @@ public sealed class DossierStore(Tables tables, Totals totals)
         IEnumerable<HistoryEntry>? history = null
     )
     {
-        var record = changed.Record;
-        var permit = changed.Permit;
-        var listedNumber = PermitRules.CreatePermit(record)?.Number;
-        var lastImport = changed.Imports.LastOrDefault();
-        PermitImportStep[]? imports = lastImport is null ? null : [.. changed.Imports];
-        var alerts = changed.Alerts.Select(alert => new
-        {
-            code = alert.Code,
-            group_id = alert.Group.Id,
-            opened_at = ColumnTypes.ToTicks(alert.OpenedAt),
-            closed = alert.ClosedAt is not null,
-            mail = alert.Mail,
-            handled = alert.HandledAt is not null,
-            snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
-            waiting_since = ColumnTypes.ToTicks(alert.WaitingSince ?? alert.OpenedAt),
-            instructors = DossierColumns.GetInstructors(record),
-            record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
-        });
-        var terms = record.EarlierTerms.Select(term => new
-        {
-            starts = term.Starts.DayNumber,
-            ends = term.Ends.DayNumber,
-        });
-        var termRows = tables.JsonRowsSql("@terms", "starts integer, ends integer");
-        var replaceTerms = $"""
-            DELETE FROM permit_earlier_term
-              WHERE key = @key AND starts NOT IN (SELECT item.starts FROM {termRows}) AND {WasWrittenSql};
-            INSERT INTO permit_earlier_term (key, starts, ends)
-              SELECT @key, item.starts, item.ends FROM {termRows} WHERE {WasWrittenSql}
-              ON CONFLICT (key, starts) DO UPDATE SET ends = excluded.ends;
-            """;
-        var etag = Random.Shared.NextInt64();
-        var write = new SqlStatement(
-            $"""
-            {(changed.Version == 1 ? InsertSql : UpdateSql)};
-            DELETE FROM permit_alert WHERE key = @key AND {WasWrittenSql};
-            INSERT INTO permit_alert (key, {s_alertColumns})
-              SELECT @key, {s_alertColumns} FROM {tables.JsonRowsSql(
-                "@alerts",
-                AlertColumnDefinitions
-            )} WHERE {WasWrittenSql};
-            DELETE FROM permit WHERE key = @key AND {WasWrittenSql};
-            {(permit is null ? "" : InsertPermitSql)}
-            {(isTransfer ? $"DELETE FROM permit_reminder WHERE key = @key AND {WasWrittenSql};" : "")}
-            {(ManualPermits.IsKey(record.Key) ? PermitReminderStore.Table.Plan(WasWrittenSql) : "")}
-            {(ManualPermits.IsKey(record.Key) ? replaceTerms : "")}
-            """,
-            new
+        cancellationToken.ThrowIfCancellationRequested();
+        return await _writes.AddAsync(
+            new DossierWrite(changed)
             {
-                key = record.Key,
-                etag,
-                changed.Version,
-                changed.SavedAt,
-                changed.NextLook,
-                changed.Transfers,
-                changed.ReplacedSheets,
-                sourceId = Truncate(record.SourceId),
-                group = record.Group.Id,
-                label = Truncate(record.Group.Label),
-                record.State,
-                InitiatedAt = record.GetSubmittedAt(),
-                record.ReceivedAt,
-                ProcessedAt = record.ProcessedAt ?? record.EstimatedProcessedAt,
-                record.Origin,
-                record.Kind,
-                starts = record.Starts?.DayNumber,
-                ends = record.Ends?.DayNumber,
-                nationality = Truncate(record.Nationality),
-                faults = DossierColumns.GetFaults(record),
-                nameKey = DossierColumns.GetNameKey(record),
-                record = DossierCodec.Encode(
-                    new Document(record, changed.Certificate, changed.WithdrawnAt, imports)
-                    {
-                        FormerImports = changed.FormerImports,
-                        MergedCertificates = changed.MergedCertificates,
-                        RevokedCertificates = changed.RevokedCertificates.IsEmpty
-                            ? null
-                            : [.. changed.RevokedCertificates],
-                        FormerBirthDates = changed.FormerBirthDates.IsEmpty ? null : [.. changed.FormerBirthDates],
-                        TransferredAt = changed.TransferredAt,
-                        RenewedAt = changed.RenewedAt.IsEmpty ? null : [.. changed.RenewedAt],
-                        IsWithdrawnByDossier = changed.IsWithdrawnByDossier,
-                    }
-                ),
-                terms = ColumnTypes.ToJson(terms),
-                listedNumber,
-                searchText = listedNumber is null ? null : PermitRegister.GetSearchText(record),
-                referenceKey = listedNumber is null ? null : PermitReferences.GetKey(record.Reference),
-                withdrawn = changed.WithdrawnAt is not null,
-                // A confirmation has no time, so that its undo visits the permit but does not count it.
-                importId = (lastImport?.ConfirmedBy ?? lastImport?.ImportId)?.ToString(),
-                importedAt = lastImport is { ConfirmedBy: null } ? lastImport.At : (DateTimeOffset?)null,
-                alerts = JsonSerializer.Serialize(alerts),
-                reminderAddress = PermitReminders.GetAddress(changed),
-                reminderDay = PermitReminders.GetDueDay(record).DayNumber,
-                number = permit?.Number ?? 0,
-                permitEnds = permit?.Ends?.DayNumber,
-                permit = permit is null ? null : DossierCodec.Encode(permit),
+                Facts = _facts.List(changed),
+                History = [.. history ?? []],
+                Events = events ?? [],
+                IsTransfer = isTransfer,
             }
         );
-        var wasWritten = new SqlStatement($"SELECT 1 WHERE {WasWrittenSql}", new { key = record.Key, etag });
-        var rows = await tables.WriteAndSignalAsync<int>(
-            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
-            [
-                write,
-                _facts.Write(changed, onlyIf: wasWritten),
-                DossierFacts.NameDepartment(record),
-                .. PermitHistory.Write(record, history ?? [], wasWritten),
-                WebhookOutbox.Queue(tables, events, onlyIf: wasWritten),
-                wasWritten,
-            ],
-            cancellationToken
-        );
-        return rows.Any();
     }
 
     /// <summary>
@@ -234,45 +102,18 @@ public sealed class DossierStore(Tables tables, Totals totals)
         WebhookEvent[]? events = null
     )
     {
-        // Write the dependent rows first, while the dossier row still exists for the version check.
-        const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
-        const string AddTombstone = $"""
-            INSERT INTO permit_expired (fingerprint, expired_at) SELECT @fingerprint, @at WHERE {VersionMatches}
-              ON CONFLICT (fingerprint) DO UPDATE SET expired_at = excluded.expired_at;
-            """;
-        var delete = new SqlStatement(
-            $"""
-            {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
-            {(ManualPermits.IsKey(key) ? PermitReminderStore.Table.Drop($"r.key = @key AND {VersionMatches}") : "")}
-            DELETE FROM permit_reminder WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit_failed_mail WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit_earlier_term WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit_merged WHERE key = @key AND {VersionMatches};
-            DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
-            """,
-            new
-            {
-                key,
-                version,
-                fingerprint = GetFingerprint(key),
-                at = ColumnTypes.ToTicks(removal?.At),
-            }
-        );
-        var isUnchanged = new SqlStatement($"SELECT 1 WHERE {VersionMatches}", new { key, version });
-        var counts = await ListRemainsAsync(key, removal, isUnchanged, cancellationToken);
-        var rows = await tables.WriteAndSignalAsync<int>(
-            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
-            [
-                .. counts,
-                HistoryStatements.Delete(PermitHistory.GetRecord(key), isUnchanged),
-                WebhookOutbox.Queue(tables, events, onlyIf: isUnchanged),
-                delete,
-            ],
-            cancellationToken
-        );
-        return rows.Any();
+        cancellationToken.ThrowIfCancellationRequested();
+        var deletion = new DossierDeletion(key, version, events ?? []);
+        if (removal is not { Kind: not DossierRemovalKind.Deleted })
+        {
+            return await _deletions.AddAsync(deletion);
+        }
+
+        // Each of these changes the totals with its own statements, so a batch could not lock the totals in order.
+        var transaction = new DossierTransaction(tables, totals);
+        var remains = await ListRemainsAsync(key, removal, transaction.SelectKeys([key]), cancellationToken);
+        var results = await RunAsync(tables, [deletion], only => only.Key, only => transaction.Delete(only, remains));
+        return results[0];
     }
 
     /// <summary>Returns the key of the permit into which a separately issued renewal was merged, or null.</summary>
@@ -285,34 +126,48 @@ public sealed class DossierStore(Tables tables, Totals totals)
             )
             : null;
 
-    /// <summary>Returns when retention last deleted the dossier with this key, or null if it never did.</summary>
-    internal ValueTask<DateTimeOffset?> FindExpiryTimeAsync(string key, CancellationToken cancellationToken) =>
-        tables.FindAsync<DateTimeOffset?>(
-            "SELECT expired_at FROM permit_expired WHERE fingerprint = @fingerprint",
-            new { fingerprint = GetFingerprint(key) },
+    /// <summary>Returns those of the keys that belong to a renewal which was merged into another permit.</summary>
+    internal ValueTask<ImmutableArray<string>> ListMergedKeysAsync(
+        IEnumerable<string> keys,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<string>(
+            $"SELECT former_key FROM permit_merged WHERE former_key IN {tables.JsonValuesSql("@keys")}",
+            new { keys = ColumnTypes.ToJson(keys) },
             cancellationToken
         );
+
+    /// <summary>Returns when retention last deleted each dossier. Those that it never deleted are left out.</summary>
+    internal async Task<Dictionary<string, DateTimeOffset>> FindExpiryTimesAsync(
+        IEnumerable<string> keys,
+        CancellationToken cancellationToken
+    )
+    {
+        var times = new Dictionary<string, DateTimeOffset>(StringComparer.Ordinal);
+        foreach (var chunk in keys.Chunk(KeyPageSize))
+        {
+            var found = await tables.ListAsync<ExpiryRow>(
+                $"""
+                SELECT item.key, expired_at FROM {tables.JsonRowsSql("@items", "key text, hash text")}
+                CROSS JOIN permit_expired WHERE fingerprint = item.hash
+                """,
+                new { items = ColumnTypes.ToJson(chunk.Select(key => new { key, hash = GetFingerprint(key) })) },
+                cancellationToken
+            );
+            foreach (var row in found)
+            {
+                times[row.Key] = row.ExpiredAt;
+            }
+        }
+
+        return times;
+    }
 
     /// <summary>Returns the keys of the dossiers that were once deleted at the end of their retention period.</summary>
     internal async Task<HashSet<string>> FindExpiredKeysAsync(
         IEnumerable<string> keys,
         CancellationToken cancellationToken
-    )
-    {
-        var expired = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var chunk in keys.Chunk(KeyPageSize))
-        {
-            var byFingerprint = chunk.ToLookup(GetFingerprint, StringComparer.Ordinal);
-            var found = await tables.ListAsync<string>(
-                $"SELECT fingerprint FROM permit_expired WHERE fingerprint IN {tables.JsonValuesSql("@fingerprints")}",
-                new { fingerprints = JsonSerializer.Serialize(byFingerprint.Select(group => group.Key)) },
-                cancellationToken
-            );
-            expired.UnionWith(found.SelectMany(fingerprint => byFingerprint[fingerprint]));
-        }
-
-        return expired;
-    }
+    ) => (await FindExpiryTimesAsync(keys, cancellationToken)).Keys.ToHashSet(StringComparer.Ordinal);
 
     /// <summary>Returns the dossiers whose retention period has ended, in pages that can be empty.</summary>
     internal async IAsyncEnumerable<ImmutableArray<DossierVersion>> ReadExpiredPagesAsync(
@@ -450,7 +305,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
     internal ValueTask<string?> FindKeyBySourceIdAsync(string sourceId, CancellationToken cancellationToken) =>
         tables.FindAsync<string>(
             "SELECT key FROM permit_case WHERE source_id = @sourceId ORDER BY key LIMIT 1",
-            new { sourceId = Truncate(sourceId) },
+            new { sourceId = ColumnText.Truncate(sourceId) },
             cancellationToken
         );
 
@@ -523,21 +378,34 @@ public sealed class DossierStore(Tables tables, Totals totals)
 
     private static string GetFingerprint(string key) => ErasureFingerprint.Compute(DossierErasureKinds.Dossier, key);
 
-    private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
+    /// <summary>Runs a batch in one transaction, and returns whether each item has passed the version check.</summary>
+    /// <remarks>A second item for one dossier comes from a duplicate activation, and is a conflict.</remarks>
+    private static async Task<bool[]> RunAsync<TItem>(
+        Tables target,
+        List<TItem> batch,
+        Func<TItem, string> getKey,
+        Func<IEnumerable<TItem>, List<SqlStatement>> getStatements
+    )
+    {
+        var keys = await target.WriteAndSignalAsync<string>(
+            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
+            getStatements(batch.DistinctBy(getKey, StringComparer.Ordinal)),
+            CancellationToken.None
+        );
+        var unclaimed = keys.ToHashSet(StringComparer.Ordinal);
+        return [.. batch.Select(item => unclaimed.Remove(getKey(item)))];
+    }
 
-    /// <summary>Returns the statements that take a dossier out of the totals, or leave it there for good.</summary>
+    /// <summary>Returns the statements that leave a dossier in the totals for good, and mark an expired one.</summary>
     private async Task<SqlStatement[]> ListRemainsAsync(
         string key,
-        DossierRemoval? removal,
+        DossierRemoval removal,
         SqlStatement onlyIf,
         CancellationToken cancellationToken
     )
     {
         var source = FigureRules.SourcePrefix + key;
-        if (
-            removal is not { Kind: not DossierRemovalKind.Deleted }
-            || await ReadAsync(key, cancellationToken) is not { } old
-        )
+        if (await ReadAsync(key, cancellationToken) is not { } old)
         {
             return [totals.Set(source, [], onlyIf)];
         }
@@ -552,7 +420,20 @@ public sealed class DossierStore(Tables tables, Totals totals)
             new { source },
             cancellationToken
         );
-        return _facts.Remove(old, removal, day is { } number ? DateOnly.FromDayNumber(number) : null, onlyIf);
+        var counts = _facts.Remove(old, removal, day is { } number ? DateOnly.FromDayNumber(number) : null, onlyIf);
+        var tombstone = new SqlStatement(
+            """
+            INSERT INTO permit_expired (fingerprint, expired_at) SELECT @fingerprint, @At WHERE EXISTS @onlyIf
+            ON CONFLICT (fingerprint) DO UPDATE SET expired_at = excluded.expired_at
+            """,
+            new
+            {
+                fingerprint = GetFingerprint(key),
+                removal.At,
+                onlyIf,
+            }
+        );
+        return removal.Kind is DossierRemovalKind.Expired ? [.. counts, tombstone] : counts;
     }
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
@@ -578,16 +459,7 @@ public sealed class DossierStore(Tables tables, Totals totals)
         public bool IsWithdrawnByDossier { get; init; }
     }
 
-    private sealed record PartRow(
-        int Part,
-        int Code,
-        byte[] Record,
-        long Version,
-        DateTimeOffset SavedAt,
-        DateTimeOffset? NextLook,
-        int Transfers,
-        int ReplacedSheets
-    );
+    private sealed record ExpiryRow(string Key, DateTimeOffset ExpiredAt);
 
     private sealed record RecordRow(string Key, byte[] Record);
 

@@ -15,8 +15,8 @@ internal sealed class DossierFacts(Totals totals)
             ? SqlStatement.None
             : Totals.Name(PermitMeasures.Departments, record.Group.Id, record.Group.Label);
 
-    /// <param name="onlyIf">A query that has a row if the record was written.</param>
-    public SqlStatement Write(StoredDossier changed, SqlStatement onlyIf)
+    /// <summary>Returns the facts that a write of the record states.</summary>
+    public List<RecordFacts> List(StoredDossier changed)
     {
         List<RecordFacts> records = [_rules.GetFacts(changed)];
         if (changed.Version == 1 && !ManualPermits.IsKey(changed.Record.Key))
@@ -24,7 +24,7 @@ internal sealed class DossierFacts(Totals totals)
             records.Add(new(GetAbandonedSource(changed.Record.Key), []));
         }
 
-        return totals.Set(records, onlyIf);
+        return records;
     }
 
     /// <summary>Keeps a record that is no mistake in the totals.</summary>

@@ -5,7 +5,7 @@ using Actors.Privacy;
 namespace Actors.Permits;
 
 /// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
-public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
+public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : IDisposable
 {
     /// <summary>How many days before its end a permit expires "soon".</summary>
     public const int ExpiringDays = ExpiryReminderRules.LeadDays;
@@ -23,6 +23,13 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
     private const int MaxSearchedLength = 100;
     private const int MaxSearchedDetailsLength = 400;
     private const int MaxSearchedNumbers = 12;
+
+    private readonly Batcher<string, byte[]?> _reads = new(
+        keys => ReadRecordsAsync(tables, keys),
+        BulkWriteSize.MaxConcurrentCalls
+    );
+
+    public void Dispose() => _reads.Dispose();
 
     /// <summary>Searches by name, number, reference, purpose, SIRET or detail. The latest change comes first.</summary>
     public Task<ListPage<RegisteredPermit>> SearchAsync(
@@ -81,17 +88,9 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
     }
 
     /// <summary>Finds a permit by its key, or by that of a renewal which was merged into it.</summary>
-    public ValueTask<RegisteredPermit?> FindAsync(string key, CancellationToken cancellationToken) =>
-        tables.FindAsync<byte[], RegisteredPermit?>(
-            """
-            SELECT record FROM permit_case
-            WHERE key = coalesce((SELECT key FROM permit_merged WHERE former_key = @key), @key)
-              AND permit_number IS NOT NULL
-            """,
-            new { key },
-            Decode,
-            cancellationToken
-        );
+    /// <remarks>Concurrent calls share a query.</remarks>
+    public async ValueTask<RegisteredPermit?> FindAsync(string key, CancellationToken cancellationToken) =>
+        await _reads.AddAsync(key).WaitAsync(cancellationToken) is { } record ? Decode(record) : null;
 
     /// <summary>Returns whether what was typed for a check opens an entered permit, even one that has ended.</summary>
     public async Task<bool> IsEnteredAsync(
@@ -309,6 +308,24 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld)
             .OrderBy(key => key.Length);
         var detailKeys = ColumnText.Truncate(string.Join(' ', details), MaxSearchedDetailsLength);
         return string.Join(' ', detailKeys.Length > 0 ? keys.Append(detailKeys) : keys);
+    }
+
+    private static async Task<byte[]?[]> ReadRecordsAsync(Tables source, List<string> keys)
+    {
+        var rows = await source.ListAsync<RecordRow>(
+            $"""
+            SELECT item.wanted AS key, c.record FROM {source.JsonRowsSql(
+                "@keys",
+                "wanted text"
+            )} CROSS JOIN permit_case c
+            WHERE c.key = coalesce((SELECT m.key FROM permit_merged m WHERE m.former_key = item.wanted), item.wanted)
+              AND c.permit_number IS NOT NULL
+            """,
+            new { keys = ColumnTypes.ToJson(keys.Distinct(StringComparer.Ordinal).Select(wanted => new { wanted })) },
+            CancellationToken.None
+        );
+        var records = rows.ToDictionary(row => row.Key, row => row.Record, StringComparer.Ordinal);
+        return [.. keys.Select(key => records.GetValueOrDefault(key))];
     }
 
     private RegisteredPermit? Decode(byte[] record) =>

@@ -86,7 +86,10 @@ public sealed class PermitStore(Tables tables, Totals totals, WithheldRecords wi
     /// </summary>
     internal ValueTask<int> DeleteExpiredAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM permit WHERE key IN (SELECT key FROM permit WHERE ends < @before ORDER BY ends LIMIT @limit)",
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLock.PermitsAndReminders)}
+            DELETE FROM permit WHERE key IN (SELECT key FROM permit WHERE ends < @before ORDER BY ends LIMIT @limit)
+            """,
             new { before = before.DayNumber, limit },
             cancellationToken
         );
@@ -182,14 +185,19 @@ public sealed class PermitStore(Tables tables, Totals totals, WithheldRecords wi
             cancellationToken
         );
 
-    /// <summary>Deletes up to <paramref name="limit"/> logged checks of one permit, and returns how many.</summary>
-    internal ValueTask<int> DeleteLookupsAsync(long number, int limit, CancellationToken cancellationToken) =>
+    /// <summary>Deletes up to <paramref name="limit"/> logged checks of some permits, and returns how many.</summary>
+    internal ValueTask<int> DeleteLookupsAsync(
+        IEnumerable<long> numbers,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.WriteAsync(
-            """
+            $"""
             DELETE FROM permit_lookup WHERE place IN (
-              SELECT place FROM permit_lookup WHERE number = @number LIMIT @limit)
+              SELECT place FROM permit_lookup
+              WHERE number IN (SELECT item.number FROM {tables.JsonRowsSql("@numbers", "number bigint")}) LIMIT @limit)
             """,
-            new { number, limit },
+            new { numbers = ColumnTypes.ToJson(numbers.Select(number => new { number })), limit },
             cancellationToken
         );
 

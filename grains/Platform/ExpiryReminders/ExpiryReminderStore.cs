@@ -37,6 +37,7 @@ public class ExpiryReminderStore(Tables tables, ExpiryReminderTable table, strin
         await tables.WriteAndSignalAsync(
             SettingSignals,
             $"""
+            {tables.AdvisoryLockSql(AdvisoryLock.PermitsAndReminders)}
             INSERT INTO {table.SettingsName} (name, is_enabled, instructions) VALUES (@scope, @IsEnabled, @instructions)
               ON CONFLICT (name) DO UPDATE SET is_enabled = excluded.is_enabled, instructions = excluded.instructions;
             {table.Postpone($"{IsInScopeSql} AND NOT {IsEnabledSql}")}
@@ -111,27 +112,25 @@ public class ExpiryReminderStore(Tables tables, ExpiryReminderTable table, strin
             new { keyPrefix, keysEnd = KeysEnd },
             cancellationToken
         );
-        var sql = table.Plan(guard: "1 = 1");
+        var sql = table.DropOutdated(tables, guard: "TRUE") + table.Plan(tables, guard: "TRUE");
         foreach (var batch in (await ListUnsentAsync(reminders, cancellationToken)).Chunk(PlansPerWrite))
         {
-            var plans = batch.Select(reminder => new SqlStatement(
-                sql,
-                new
-                {
-                    key = reminder.Key,
-                    ends = reminder.LastDay.DayNumber,
-                    reminderDay = reminder.DueDay.DayNumber,
-                    reminderAddress = reminder.Address,
-                }
-            ));
-            await tables.WriteAsync(plans, cancellationToken);
+            var rows = batch.Select(reminder => new
+            {
+                reminder.Key,
+                Ends = reminder.LastDay.DayNumber,
+                Day = reminder.DueDay.DayNumber,
+                reminder.Address,
+            });
+            await tables.WriteAsync(sql, new { rows = ColumnTypes.ToJson(rows) }, cancellationToken);
         }
     }
 
     /// <summary>Records the outcome of queued emails, and stops those whose record has expired meanwhile.</summary>
     public async Task SettleAsync(DateOnly today, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            table.Settle($"r.ends >= @today AND {IsInScopeSql}")
+            tables.AdvisoryLockSql(AdvisoryLock.PermitsAndReminders)
+                + table.Settle($"r.ends >= @today AND {IsInScopeSql}")
                 + table.Postpone($"r.ends < @today AND {IsInScopeSql}"),
             GetParameters(today),
             cancellationToken

@@ -15,6 +15,11 @@ namespace Actors;
 /// <param name="mailIdPrefix">How the IDs of the emails start. It must end in <c>-reminder-</c>.</param>
 public sealed class ExpiryReminderTable(string name, string settingsName, string mailIdPrefix)
 {
+    private const string PlanColumns = "key text, ends integer, day integer, address text";
+
+    /// <summary>The addition keeps SQLite on the primary key. By the state, it would read every record's reminder.</summary>
+    private const string UnindexedState = "r.state + 0";
+
     /// <summary>A reminder's row learns only later that its email was sent, so a restore also reads the queue.</summary>
     private static readonly ComparedTable s_sentMails = new("mail", "id")
     {
@@ -50,26 +55,38 @@ public sealed class ExpiryReminderTable(string name, string settingsName, string
         return isReminder ? mailId[mailIdPrefix.Length..end] : null;
     }
 
-    /// <summary>Plans the reminder of the record <c>@key</c>, and drops any other that has not been sent.</summary>
+    /// <summary>Plans the reminders in <c>@rows</c>, which have a key, a last day, a due day and an address.</summary>
+    /// <param name="guard">A condition for the row <c>item</c>.</param>
     /// <remarks>
-    /// It reads <c>@ends</c>, <c>@reminderDay</c> and <c>@reminderAddress</c>, which is empty if no reminder is wanted.
-    /// Correcting the last day causes no second email, unless the reminder then falls after the former last day.
+    /// The address is empty if no reminder is wanted. Correcting the last day causes no second email, unless the
+    /// reminder then falls after the former last day.
     /// </remarks>
-    public string Plan(string guard) =>
+    public string Plan(Tables tables, string guard) =>
         $"""
-            {Drop($"r.key = @key AND (r.ends <> @ends OR r.address <> @reminderAddress) AND {guard}")}
             INSERT INTO {name} (key, ends, day, state, address)
-              SELECT @key, @ends, @reminderDay, {(int)ExpiryReminderState.Planned}, @reminderAddress
-              WHERE @reminderAddress <> '' AND {guard}
-                AND NOT EXISTS (SELECT 1 FROM {name} r WHERE r.key = @key AND r.ends >= @reminderDay);
+              SELECT item.key, item.ends, item.day, {(int)ExpiryReminderState.Planned}, item.address
+              FROM {tables.JsonRowsSql("@rows", PlanColumns)} WHERE item.address <> '' AND {guard}
+                AND NOT EXISTS (SELECT 1 FROM {name} r WHERE r.key = item.key AND r.ends >= item.day)
+              ON CONFLICT DO NOTHING;
             """;
 
-    /// <summary>Deletes reminders that have not been sent.</summary>
+    /// <summary>Drops the unsent reminders that differ from those which <see cref="Plan"/> is about to plan.</summary>
+    /// <param name="guard">A condition for the row <c>item</c>.</param>
+    public string DropOutdated(Tables tables, string guard) =>
+        Drop(
+            $"""
+            (r.key, r.ends) IN (
+              SELECT o.key, o.ends FROM {tables.JsonRowsSql("@rows", PlanColumns)} CROSS JOIN {name} o
+              WHERE o.key = item.key AND (o.ends <> item.ends OR o.address <> item.address) AND {guard})
+            """
+        );
+
+    /// <summary>Deletes reminders that have not been sent. The condition must name their keys.</summary>
     /// <remarks>The first statement waits for a transaction that is queuing the reminder.</remarks>
     public string Drop(string condition) =>
         $"""
-            DELETE FROM {name} AS r WHERE {IsPlanned} AND {condition};
-            {Settle(condition)}
+            DELETE FROM {name} AS r WHERE {UnindexedState} = {(int)ExpiryReminderState.Planned} AND {condition};
+            {Settle(condition, UnindexedState)}
             DELETE FROM {name} AS r WHERE NOT {IsSent} AND {condition};
             """;
 
@@ -109,10 +126,11 @@ public sealed class ExpiryReminderTable(string name, string settingsName, string
             """;
 
     /// <summary>Copies the outcome of emails, which the queue keeps only for a while.</summary>
-    internal string Settle(string condition) =>
+    internal string Settle(string condition, string state = "r.state") =>
         $"""
-            UPDATE {name} AS r SET state = {CurrentState} WHERE {IsQueued} AND {condition};
+            UPDATE {name} AS r SET state = {CurrentState}
+              WHERE {state} = {(int)ExpiryReminderState.Queued} AND {condition};
             UPDATE {name} AS r SET address = NULL, mail_id = NULL
-              WHERE {IsSent} AND r.address IS NOT NULL AND {condition};
+              WHERE {state} = {(int)ExpiryReminderState.Sent} AND r.address IS NOT NULL AND {condition};
             """;
 }

@@ -30,12 +30,52 @@ public static class HistoryStatements
             }
         );
 
-    /// <summary>Deletes the history. It goes with its record, whatever removes that.</summary>
-    public static SqlStatement Delete(string record, SqlStatement? onlyIf = null) =>
-        new(
-            "DELETE FROM history_entry WHERE record = @record AND EXISTS @onlyIf",
-            new { record, onlyIf = onlyIf ?? s_always }
+    /// <summary>Adds entries in their order, for a batch of changes of which only some may have been stored.</summary>
+    /// <param name="records">A query for the records whose entries are added.</param>
+    public static SqlStatement AddSelected(
+        Tables tables,
+        IReadOnlyCollection<(string Record, HistoryEntry Entry)> entries,
+        SqlStatement records
+    )
+    {
+        const string Columns =
+            "record text, id uuid, at bigint, kind text, actor text, part integer, details text, reason text";
+        var rows = entries.Select(
+            (added, ordinal) =>
+                new
+                {
+                    ordinal,
+                    added.Record,
+                    added.Entry.Id,
+                    At = ColumnTypes.ToTicks(added.Entry.At),
+                    added.Entry.Kind,
+                    Actor = ColumnTypes.ToJson(added.Entry.Actor),
+                    added.Entry.Part,
+                    Details = added.Entry.Details is null ? null : ColumnTypes.ToJson(added.Entry.Details),
+                    added.Entry.Reason,
+                }
         );
+        var names = Tables.GetColumnNames(Columns);
+        return entries.Count == 0
+            ? SqlStatement.None
+            : new(
+                $"""
+                INSERT INTO history_entry ({names})
+                SELECT {names} FROM {tables.JsonRowsSql("@rows", $"ordinal integer, {Columns}")}
+                WHERE item.record IN @records ORDER BY item.ordinal ON CONFLICT (record, id) DO NOTHING
+                """,
+                new { rows = ColumnTypes.ToJson(rows), records }
+            );
+    }
+
+    /// <summary>Deletes the history. It goes with its record, whatever removes that.</summary>
+    public static SqlStatement Delete(string record) =>
+        new("DELETE FROM history_entry WHERE record = @record", new { record });
+
+    /// <inheritdoc cref="Delete"/>
+    /// <param name="records">A query for the records.</param>
+    public static SqlStatement DeleteSelected(SqlStatement records) =>
+        new("DELETE FROM history_entry WHERE record IN @records", new { records });
 
     public static SqlStatement DeletePart(string record, int part) =>
         new("DELETE FROM history_entry WHERE record = @record AND part = @part", new { record, part });
@@ -58,11 +98,13 @@ public static class HistoryStatements
         );
 
     /// <summary>Removes the reasons when a person leaves the record, because free text can be about that person.</summary>
-    public static SqlStatement RemoveReasons(string record, SqlStatement? onlyIf = null) =>
-        new(
-            "UPDATE history_entry SET reason = NULL WHERE record = @record AND reason IS NOT NULL AND EXISTS @onlyIf",
-            new { record, onlyIf = onlyIf ?? s_always }
-        );
+    public static SqlStatement RemoveReasons(string record) =>
+        new("UPDATE history_entry SET reason = NULL WHERE record = @record AND reason IS NOT NULL", new { record });
+
+    /// <inheritdoc cref="RemoveReasons"/>
+    /// <param name="records">A query for the records.</param>
+    public static SqlStatement RemoveSelectedReasons(SqlStatement records) =>
+        new("UPDATE history_entry SET reason = NULL WHERE record IN @records AND reason IS NOT NULL", new { records });
 
     /// <summary>Gives the history to the record that takes this one's place.</summary>
     public static SqlStatement Move(string record, string successor, SqlStatement onlyIf) =>

@@ -45,49 +45,17 @@ public sealed class Totals
     /// <inheritdoc cref="Set(string, IEnumerable{Fact}, SqlStatement?)"/>
     public SqlStatement Set(IReadOnlyCollection<RecordFacts> records, SqlStatement? onlyIf = null)
     {
-        if (records.Count == 0)
-        {
-            return SqlStatement.None;
-        }
-
-        var rows = records.SelectMany(record =>
-            record
-                .Facts.GroupBy(fact => (fact.Measure, fact.Dimension, fact.At))
-                .Select(same => new
-                {
-                    record.Source,
-                    same.Key.Measure,
-                    same.Key.Dimension,
-                    At = ColumnTypes.ToTicks(same.Key.At),
-                    Day = GetDay(same.Key.At).DayNumber,
-                    Amount = same.Sum(fact => fact.Amount),
-                })
+        var sources = new SqlStatement(
+            $"SELECT id FROM {_jsonRowsSql("@ids", "id text")}",
+            new { ids = ColumnTypes.ToJson(records.Select(record => new { id = record.Source })) }
         );
-        var items = _jsonRowsSql("@rows", FactColumns);
-        var isOwn = $"source IN (SELECT id FROM {_jsonRowsSql("@sources", "id text")})";
-        var difference = $"""
-            (SELECT measure, day, dimension, -amount AS amount FROM fact WHERE {isOwn}
-            UNION ALL SELECT item.measure, {DaySql}, item.dimension, item.amount FROM {items})
-            """;
-        return new(
-            $"""
-            {BuildAddSql(difference)};
-            INSERT INTO fact (source, measure, dimension, at, day, amount)
-            SELECT item.source, item.measure, item.dimension, item.at, {DaySql}, item.amount FROM {items}
-            WHERE EXISTS @onlyIf
-            ON CONFLICT (source, measure, dimension, at) DO UPDATE SET amount = excluded.amount
-            WHERE fact.amount <> excluded.amount;
-            DELETE FROM fact WHERE {isOwn} AND EXISTS @onlyIf
-              AND (source, measure, dimension, at) NOT IN (SELECT source, measure, dimension, at FROM {items})
-            """,
-            new
-            {
-                rows = ColumnTypes.ToJson(rows),
-                sources = ColumnTypes.ToJson(records.Select(record => new { id = record.Source })),
-                onlyIf = onlyIf ?? s_always,
-            }
-        );
+        return records.Count == 0 ? SqlStatement.None : Set(records, sources, "TRUE", onlyIf ?? s_always);
     }
+
+    /// <summary>Like <c>Set</c>, but for a batch of changes of which only some may have been stored.</summary>
+    /// <param name="sources">A query for the sources to set. One that is not among the records loses its facts.</param>
+    public SqlStatement SetSelected(IReadOnlyCollection<RecordFacts> records, SqlStatement sources) =>
+        Set(records, sources, "item.source IN @sources", s_always);
 
     /// <summary>Leaves the facts of deleted records in the totals for good. Retention and erasures call it.</summary>
     public SqlStatement Keep(IEnumerable<string> sources, SqlStatement? onlyIf = null) =>
@@ -189,4 +157,50 @@ public sealed class Totals
             GROUP BY measure, day, dimension HAVING sum(amount) <> 0 ORDER BY measure, day, dimension
             ON CONFLICT (measure, day, dimension) DO UPDATE SET amount = total.amount + excluded.amount
             """;
+
+    /// <param name="isSelected">A condition for the fact <c>item</c>.</param>
+    private SqlStatement Set(
+        IReadOnlyCollection<RecordFacts> records,
+        SqlStatement sources,
+        string isSelected,
+        SqlStatement onlyIf
+    )
+    {
+        var rows = records.SelectMany(record =>
+            record
+                .Facts.GroupBy(fact => (fact.Measure, fact.Dimension, fact.At))
+                .Select(same => new
+                {
+                    record.Source,
+                    same.Key.Measure,
+                    same.Key.Dimension,
+                    At = ColumnTypes.ToTicks(same.Key.At),
+                    Day = GetDay(same.Key.At).DayNumber,
+                    Amount = same.Sum(fact => fact.Amount),
+                })
+        );
+        var items = _jsonRowsSql("@rows", FactColumns);
+        var difference = $"""
+            (SELECT measure, day, dimension, -amount AS amount FROM fact WHERE source IN @sources
+            UNION ALL SELECT item.measure, {DaySql}, item.dimension, item.amount FROM {items} WHERE {isSelected})
+            """;
+        return new(
+            $"""
+            {BuildAddSql(difference)};
+            INSERT INTO fact (source, measure, dimension, at, day, amount)
+            SELECT item.source, item.measure, item.dimension, item.at, {DaySql}, item.amount FROM {items}
+            WHERE EXISTS @onlyIf AND {isSelected}
+            ON CONFLICT (source, measure, dimension, at) DO UPDATE SET amount = excluded.amount
+            WHERE fact.amount <> excluded.amount;
+            DELETE FROM fact WHERE source IN @sources AND EXISTS @onlyIf
+              AND (source, measure, dimension, at) NOT IN (SELECT source, measure, dimension, at FROM {items})
+            """,
+            new
+            {
+                rows = ColumnTypes.ToJson(rows),
+                sources,
+                onlyIf,
+            }
+        );
+    }
 }

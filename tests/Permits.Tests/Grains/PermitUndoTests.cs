@@ -73,6 +73,85 @@ public sealed class PermitUndoTests
             api.SendAsync(HttpMethod.Post, "/api/permits/import?suggestions=true", Sheet, "text/csv");
     }
 
+    [Fact]
+    public async Task ImportRenewalAndUndos_OfManyPermits_ShareTransactions()
+    {
+        const int Count = 400;
+        await using var api = new PermitApi();
+        var tables = api.Services.GetRequiredService<Tables>();
+
+        var first = await ImportAsync(api, CreateSheet(Count, year: 2090));
+        await AssertSharedAsync(terms: 0);
+        var renewal = await ImportAsync(api, CreateSheet(Count, year: 2091));
+        await AssertSharedAsync(terms: Count);
+        Assert.Equal(Count, await UndoAsync(api, renewal));
+        await AssertSharedAsync(terms: 0);
+        Assert.Equal(Count, await UndoAsync(api, first));
+        Assert.Equal(0, await CountAsync("SELECT count(*) FROM permit_case"));
+
+        async Task AssertSharedAsync(int terms)
+        {
+            Assert.Equal(Count, await CountAsync("SELECT count(*) FROM permit"));
+            Assert.Equal(terms, await CountAsync("SELECT count(*) FROM permit_earlier_term"));
+
+            // Each transaction has its own etag.
+            Assert.InRange(await CountAsync("SELECT count(DISTINCT etag) FROM permit_case"), 1, Count / 3);
+        }
+
+        ValueTask<int> CountAsync(string sql) => tables.FindAsync<int>(sql, parameters: null, Cancellation);
+    }
+
+    [Fact]
+    public async Task Import_OutageInTheMiddleOfABatch_SaysHowFarItGotAndIsResumed()
+    {
+        var outage = new DossierOutage();
+        await using var api = new PermitApi
+        {
+            ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(outage),
+        };
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        outage.Dossier = grains.GetDossierGrain(ManualPermits.GetKey(720_225)).GetGrainId();
+        var sheet = CreateSheet(count: 250, year: 2090);
+
+        var problem = await ImportAsync(api, sheet);
+        outage.Dossier = null;
+        var resumed = await ImportAsync(api, sheet);
+
+        Assert.Equal(
+            (503, 200, 250),
+            ((int?)problem["status"], (int?)problem["processedRows"], (int?)problem["rowCount"])
+        );
+        Assert.Equal((1, 249), ((int?)resumed["counts"]!["new"], (int?)resumed["counts"]!["unchanged"]));
+    }
+
+    private static string CreateSheet(int count, int year)
+    {
+        var rows = Enumerable
+            .Range(720_001, count)
+            .Select(number => $"{number},{CreateName(number)},1990-01-31,{year}-01-01,{year}-12-31");
+        return string.Join('\n', rows.Prepend("Permit number,Last name,DOB,Valid from,Expiry date"));
+
+        static string CreateName(int number) =>
+            "Veld" + string.Concat($"{number}".Select(digit => (char)('a' + (digit - '0'))));
+    }
+
+    private static async Task<JsonNode> ImportAsync(PermitApi api, string sheet)
+    {
+        using var response = await api.SendAsync(
+            HttpMethod.Post,
+            "/api/permits/import?suggestions=true",
+            sheet,
+            "text/csv"
+        );
+        return await response.ReadJsonAsync();
+    }
+
+    private static async Task<int?> UndoAsync(PermitApi api, JsonNode import)
+    {
+        using var response = await api.SendAsync(HttpMethod.Post, $"/api/permits/imports/{import["id"]}/undo");
+        return (int?)(await response.ReadJsonAsync())["count"];
+    }
+
     private sealed class DossierOutage : IIncomingGrainCallFilter
     {
         public GrainId? Dossier { get; set; }

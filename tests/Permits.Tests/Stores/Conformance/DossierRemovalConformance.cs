@@ -68,8 +68,8 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         Assert.Equal(new ReportedDossier("", DossierState.Refused, IsLong: false, ""), decisions[^1]);
         Assert.Equal(s_march, await Reports.FindEarliestRemovedMonthAsync(Cancellation));
         Assert.Equal(PermitSample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
-        Assert.Equal(PermitSample.Noon, await Dossiers.FindExpiryTimeAsync("1-Expired", Cancellation));
-        Assert.Null(await Dossiers.FindExpiryTimeAsync("1-Deleted", Cancellation));
+        var expired = await Dossiers.FindExpiryTimesAsync(["1-Expired", "1-Deleted"], Cancellation);
+        Assert.Equal(KeyValuePair.Create("1-Expired", PermitSample.Noon), Assert.Single(expired));
         var expiredKeys = await Dossiers.FindExpiredKeysAsync(["1-Expired", "1-Deleted"], Cancellation);
         Assert.Equal("1-Expired", Assert.Single(expiredKeys));
         var missing = await Dossiers.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
@@ -96,7 +96,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
 
         var anonymised = stored with { Report = report.WithoutKeys(new HashSet<string> { "1-1" }) };
         Assert.True(await Reports.ReplaceContentAsync(anonymised, Cancellation));
-        Assert.Equal(1, await permits.DeleteLookupsAsync(1, 10, Cancellation));
+        Assert.Equal(1, await permits.DeleteLookupsAsync([1], 10, Cancellation));
 
         var read = Assert.Single(await Reports.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
         Assert.Equal(["1-2", ""], read.Refused.Keys);
