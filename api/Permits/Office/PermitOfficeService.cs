@@ -95,14 +95,16 @@ internal sealed class PermitOfficeService(
                 .Select(permit => permit.Record.Key)
                 .ToListAsync(CancellationToken.None);
             await BulkInterruptions.ExplainAsync(() =>
-                BulkWrite.RunAsync(writeSize, keys.Count, progress: null, bulk => bulk.CallEachAsync(keys, async key =>
-                    {
-                        await grains.GetDossierGrain(key).RemoveDetailAsync(id);
-                        return key;
-                    }))
+                BulkWrite.RunAsync(writeSize, keys.Count, progress: null, bulk => bulk.CallEachAsync(keys, RemoveAsync))
             );
             await store.ChangeAsync(details => details.RemoveAll(detail => detail.Id == id), CancellationToken.None);
             return true;
+
+            async Task<string> RemoveAsync(string key)
+            {
+                await grains.GetDossierGrain(key).RemoveDetailAsync(id);
+                return key;
+            }
         });
 
     private static bool IsIdCharacter(char character) => char.IsLetterOrDigit(character) && !char.IsUpper(character);

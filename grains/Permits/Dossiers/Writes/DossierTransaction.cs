@@ -10,7 +10,8 @@ namespace Actors.Permits;
 /// </remarks>
 internal sealed class DossierTransaction(Tables tables, Totals totals)
 {
-    private const string IsMarkedSql = "EXISTS (SELECT 1 FROM permit_case c WHERE c.key = item.key AND c.etag = @etag)";
+    /// <summary>PostgreSQL would turn EXISTS into a join, and could then search all dossiers for the etag.</summary>
+    private const string IsMarkedSql = "(SELECT c.etag FROM permit_case c WHERE c.key = item.key) = @etag";
 
     private static readonly string s_caseColumns = Tables.GetColumnNames(DossierRow.CaseColumns);
     private static readonly string s_caseValues =
