@@ -130,6 +130,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<PassService>();
         services.AddSingleton<PassPeriodService>();
         services.AddSingleton<PassIssueService>();
+        services.AddSingleton<PassReminderService>();
         services.AddSingleton<EventSites>();
         services.AddSingleton<NewTicketMailer>();
         services.AddSingleton<BulkScanService>();
@@ -189,6 +190,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapSignUpsForStaff();
         app.MapLostTickets();
         app.MapPasses();
+        app.MapPassReminders();
         app.MapStatistics();
         app.MapCampaignCertificates();
         app.MapCertificateBatch();

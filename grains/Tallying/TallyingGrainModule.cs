@@ -69,6 +69,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<SignUpFollowUps>();
         services.AddSingleton<IMailReviewer, SignUpNoticeReviewer>();
         services.AddSingleton<IMailReviewer, OutboxReviewer>();
+        services.AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<PassReminders>());
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<AnonymisationMailer>());
         services.AddSingleton<CampaignRetention>();
@@ -95,6 +96,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddHostedService<AttendanceIndexer>();
         services.AddHostedService<LogRetention>();
         services.AddHostedService<AttendeeReminderJob>();
+        services.AddHostedService<PassReminderJob>();
     }
 
     public void AddStores(IServiceCollection services) =>
@@ -218,6 +220,9 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ChangeAudiences>()
             .AddSingleton<EventChangeNotices>()
             .AddSingleton<AttendeeReminders>()
+            .AddSingleton<PassReminderStore>()
+            .AddSingleton<IMailHistory>(provider => provider.GetRequiredService<PassReminderStore>())
+            .AddSingleton<PassReminders>()
             .AddSingleton<AttendeeMessageStore>()
             .AddSingleton<AudienceStore>()
             .AddSingleton<TicketMailStore>();

@@ -179,6 +179,10 @@ internal static class TallyAudit
         "tally.apply_period",
         Translatable("Gave tickets an end date")
     );
+    public static readonly AuditAction SavePassReminders = new(
+        "tally.save_pass_reminders",
+        Translatable("Changed the reminders for passes")
+    );
     public static readonly AuditAction IssuePass = new("tally.issue_pass", Translatable("Issued a pass"));
     public static readonly AuditAction SendNewTicket = new(
         "tally.send_new_ticket",

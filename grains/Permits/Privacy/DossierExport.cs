@@ -64,7 +64,7 @@ internal static class DossierExport
                 [.. lookups.Take(PersonalDataSection.MaxItems).Select(DescribeLookup)],
                 IsTruncated: lookups.Length > PersonalDataSection.MaxItems
             ),
-            new("reminders", Translatable("Email reminders"), [.. reminders.Select(DescribeReminder)]),
+            ExpiryReminderExport.CreateSection(reminders),
             new(
                 "replaced",
                 Translatable("Values that an import replaced"),
@@ -208,12 +208,6 @@ internal static class DossierExport
             new("handledAt", Translatable("Handled on"), alert.HandledAt),
             new("mailedAt", Translatable("Email sent on"), alert.Mail is AlertMail.Sent ? alert.MailAt : null),
             new("comment", Translatable("Comment"), alert.Comment),
-        ];
-
-    private static PersonalDataField[] DescribeReminder(ExpiryReminder reminder) =>
-        [
-            new("createdOn", Translatable("Created on"), reminder.Day),
-            new("isSent", Translatable("Email sent"), reminder.State is ExpiryReminderState.Sent),
         ];
 
     private static PersonalDataField[] DescribeLookup(PermitLookupRow row) =>

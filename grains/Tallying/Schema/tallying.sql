@@ -590,6 +590,30 @@ CREATE INDEX tally_outbox_queued ON tally_outbox (state, mail) WHERE state = 1;
 CREATE INDEX tally_outbox_awaited ON tally_outbox (state, is_awaited) WHERE is_awaited = TRUE;
 CREATE INDEX tally_outbox_languages ON tally_outbox (campaign, recipient, id) WHERE confirmed_language <> '';
 
+-- The email that tells a holder that a pass expires. See ExpiryReminderTable.
+-- key: the campaign and the holder's ID. ends: the last day. day: when the email is due or, once it is queued, when
+-- that happened. state: an ExpiryReminderState. Once it is sent, address and mail_id are NULL.
+-- Owner: grains/Tallying/Mail
+CREATE TABLE tally_pass_reminder (
+  key     $key$    NOT NULL,
+  ends    integer  NOT NULL,
+  day     integer  NOT NULL,
+  state   smallint NOT NULL,
+  address text,
+  mail_id $key$,
+  PRIMARY KEY (key, ends)
+);
+
+-- Whether a campaign's reminders are sent, and what they say about renewing. name: the campaign.
+-- last_run: the day of the last daily run, as the number of days since 1 January of the year 1.
+-- Owner: grains/Tallying/Mail
+CREATE TABLE tally_pass_reminder_setting (
+  name         $key$   NOT NULL PRIMARY KEY,
+  is_enabled   boolean NOT NULL,
+  instructions text    NOT NULL,
+  last_run     integer NOT NULL DEFAULT 0
+);
+
 -- Readers -------------------------------------------------------------------------------------------------------------
 
 -- A copy of each reader's grain state, like tally_campaign_list. settings: the ReaderInfo as JSON.

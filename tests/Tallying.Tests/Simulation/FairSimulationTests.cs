@@ -79,6 +79,10 @@ public sealed class FairSimulationTests : SimulationTests
                 "POST /events/{slug}/sign-ups/{token}/answers",
                 "SignUpAnswerService.DiscloseAnswersAsync",
             ],
+            ["It only causes emails, which PassReminderTests follow through a season."] =
+            [
+                "PUT /api/campaigns/{slug}/pass-reminders",
+            ],
             ["The world has no ticket shop."] =
             [
                 "PUT /api/campaigns/{slug}/shop",

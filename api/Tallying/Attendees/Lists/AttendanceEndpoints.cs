@@ -12,8 +12,13 @@ internal static class AttendanceEndpoints
         + "`sessionId` selects the tickets for one session. Before the day that `attendance` gives as "
         + "`completeFrom`, a day or session leaves out the attendees whose check-in may have been deleted.";
 
+    private const string PassDescription =
+        "`pass` is `expiring` (the last day is within 30 days) or `expired`, and selects passes that are not revoked. ";
+
     private const string ExportStatusDescription =
-        "`status` is `came` (the default), `no-show`, `all`, or another status of the attendee list. ";
+        "`status` is `came` (the default, except with `pass`), `no-show`, `all`, or another status of the attendee "
+        + "list. "
+        + PassDescription;
 
     public static void MapAttendance(this IEndpointRouteBuilder app)
     {
@@ -28,6 +33,7 @@ internal static class AttendanceEndpoints
                     + "`left`, `blocked` (and never checked in), `revoked` or `no-show` (could have entered, but "
                     + "never checked in). Sort by `name`, `surname`, `status`, `firstEntry` or `type`. "
                     + "`finding` is the ID of a readiness finding. "
+                    + PassDescription
                     + FiltersDescription
             );
         read.MapGet(
@@ -103,13 +109,19 @@ internal static class AttendanceEndpoints
         string? type,
         Guid? sessionId,
         string? finding,
+        string? pass,
         CancellationToken cancellationToken
     ) =>
         people.ListCertificatesAsync(
             caller,
             slug,
             query,
-            new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId },
+            new AttendeeQuery(status, zone, day, type)
+            {
+                Finding = finding,
+                SessionId = sessionId,
+                Pass = pass,
+            },
             cancellationToken
         );
 
@@ -145,11 +157,17 @@ internal static class AttendanceEndpoints
         string? type,
         Guid? sessionId,
         string? finding,
+        string? pass,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId };
+        var filters = new AttendeeQuery(status, zone, day, type)
+        {
+            Finding = finding,
+            SessionId = sessionId,
+            Pass = pass,
+        };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,
@@ -201,11 +219,17 @@ internal static class AttendanceEndpoints
         string? type,
         Guid? sessionId,
         string? finding,
+        string? pass,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId };
+        var filters = new AttendeeQuery(status, zone, day, type)
+        {
+            Finding = finding,
+            SessionId = sessionId,
+            Pass = pass,
+        };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,

@@ -10,7 +10,7 @@ internal sealed class AttendanceExportService(
 )
 {
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
-    /// <param name="filters">Without a status, the export lists the attendees who came.</param>
+    /// <param name="filters">Without a status or a filter for passes, the export lists the attendees who came.</param>
     /// <returns>A file that the caller must dispose.</returns>
     public async Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
@@ -30,7 +30,8 @@ internal sealed class AttendanceExportService(
                 Needs.Read | Needs.AnyState,
                 async _ =>
                 {
-                    var filter = await lists.CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
+                    var status = string.IsNullOrEmpty(filters.Pass) ? AttendeeStatuses.Came : AttendeeStatuses.All;
+                    var filter = await lists.CreateFilterAsync(caller, slug, filters, status);
                     await actionLimiter.CountExportAsync(caller, cancellationToken);
                     await lists.WaitUntilCurrentAsync(slug, cancellationToken);
                     file = await AttendanceFile.CreateAsync(

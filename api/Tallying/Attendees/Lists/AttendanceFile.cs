@@ -34,6 +34,8 @@ internal sealed class AttendanceFile(
 
     private readonly bool _hasPresenceColumn = attendees.HasAssumedExits;
 
+    private readonly bool _hasPassColumns = PassExpiry.HasPasses(rules);
+
     /// <summary>The parts of the name follow the older columns, so that those keep their positions.</summary>
     private readonly string[] _nameKeys = Array.FindAll(s_nameKeys, key => fields.Contains((false, key)));
 
@@ -55,6 +57,7 @@ internal sealed class AttendanceFile(
             .. SelectSessionColumns(language.L("Session")),
             .. SelectProblemColumns(language.P("export column", "Ticket problem")),
             .. SelectPresenceColumns(language.P("export column", "Presence")),
+            .. SelectPassColumns(language.L("Last day"), language.L("Entries left")),
         ];
 
     private string[] CommonHeader =>
@@ -159,7 +162,12 @@ internal sealed class AttendanceFile(
         {
             foreach (var value in row)
             {
-                var text = value is DateTime time ? $"{time:yyyy-MM-dd HH:mm:ss}" : $"{value}".Trim();
+                var text = value switch
+                {
+                    DateTime time => $"{time:yyyy-MM-dd HH:mm:ss}",
+                    DateOnly day => AttendeeQuery.FormatDay(day),
+                    _ => $"{value}".Trim(),
+                };
                 csv.WriteField(CsvFormulas.Escape(text));
             }
 
@@ -174,13 +182,9 @@ internal sealed class AttendanceFile(
             {
                 var text = book.AddStyle(Workbook.TextStyle);
                 var title = book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.TextStyle.Format });
-                var date = book.AddStyle(
-                    new Style
-                    {
-                        Format = NumberFormat.Custom("yyyy-mm-dd hh:mm"),
-                        Alignment = { Horizontal = HorizontalAlignment.Left },
-                    }
-                );
+                var timeStyle = book.AddStyle(CreateNumberStyle("yyyy-mm-dd hh:mm"));
+                var dayStyle = book.AddStyle(CreateNumberStyle("yyyy-mm-dd"));
+                var countStyle = book.AddStyle(CreateNumberStyle("0"));
                 var sheet = new WorksheetOptions { FrozenRows = 1 };
                 foreach (var column in Enumerable.Range(1, Header.Length))
                 {
@@ -195,15 +199,22 @@ internal sealed class AttendanceFile(
                 );
                 foreach (var row in ReadRows(cancellationToken))
                 {
-                    var cells = Array.ConvertAll(row, value =>
-                        value is DateTime time ? new Cell(time, date) : Workbook.CreateTextCell($"{value}", text)
-                    );
+                    var cells = Array.ConvertAll(row, value => value switch
+                        {
+                            DateTime time => new Cell(time, timeStyle),
+                            DateOnly day => new Cell(day.ToDateTime(TimeOnly.MinValue), dayStyle),
+                            int count => new Cell(count, countStyle),
+                            _ => Workbook.CreateTextCell($"{value}", text),
+                        });
                     await book.AddRowAsync(cells, cancellationToken);
                 }
             },
             complete: null,
             cancellationToken
         );
+
+    private static Style CreateNumberStyle(string format) =>
+        new() { Format = NumberFormat.Custom(format), Alignment = { Horizontal = HorizontalAlignment.Left } };
 
     private static List<(bool IsData, string Key)> ListFields(
         AttendeeSnapshot attendees,
@@ -275,6 +286,7 @@ internal sealed class AttendanceFile(
                 .. SelectPresenceColumns(
                     line.Presence is { } presence ? AttendanceLabels.GetStatusLabel(presence, language) : null
                 ),
+                .. SelectPassColumns<object?>(line.Pass?.LastDay, line.Pass?.EntriesLeft),
             ];
         }
     }
@@ -290,6 +302,8 @@ internal sealed class AttendanceFile(
     private T[] SelectProblemColumns<T>(T column) => _hasProblemColumn ? [column] : [];
 
     private T[] SelectPresenceColumns<T>(T column) => _hasPresenceColumn ? [column] : [];
+
+    private T[] SelectPassColumns<T>(T lastDay, T entriesLeft) => _hasPassColumns ? [lastDay, entriesLeft] : [];
 
     private T[] SelectBookingColumns<T>(params T[] columns) => attendees.HasBookings ? columns : [];
 

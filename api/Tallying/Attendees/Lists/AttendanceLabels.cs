@@ -72,4 +72,10 @@ internal static class AttendanceLabels
             AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
             _ => language.P("attendee status", "Ticket revoked"),
         };
+
+    /// <param name="filter">One of <see cref="PassFilters"/>.</param>
+    public static string GetPassFilterLabel(string filter, Language language) =>
+        filter == PassFilters.Expired
+            ? language.L("Expired passes")
+            : language.L("Passes that expire within {days} days", ExpiryReminderRules.LeadDays);
 }

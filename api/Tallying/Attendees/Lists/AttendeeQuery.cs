@@ -33,6 +33,9 @@ internal sealed record AttendeeQuery(
 
     public Guid? SessionId { get; init; }
 
+    /// <summary>One of <see cref="PassFilters"/>.</summary>
+    public string? Pass { get; init; }
+
     public static string FormatDay(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
 
     /// <param name="defaultStatus">The status to use if the request has none.</param>
@@ -41,7 +44,23 @@ internal sealed record AttendeeQuery(
         new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType(Type))
         {
             SessionId = SessionId,
+            Pass = ParsePass(),
         };
+
+    private string? ParsePass()
+    {
+        if (string.IsNullOrEmpty(Pass))
+        {
+            return null;
+        }
+
+        return PassFilters.All.Contains(Pass, StringComparer.Ordinal)
+            ? Pass
+            : throw ProblemException.ForField(
+                "pass",
+                Translatable("'pass' must be one of: {values}.", string.Join(", ", PassFilters.All))
+            );
+    }
 
     private string? ParseStatus()
     {

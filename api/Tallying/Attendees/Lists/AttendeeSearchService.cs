@@ -45,7 +45,11 @@ internal sealed class AttendeeSearchService(
             slug,
             (query, filters, exact),
             getLifetime: null,
-            cancel => store.ListAsync(slug, query, filter, exact, cancel),
+            async cancel =>
+            {
+                var page = await store.ListAsync(slug, query, filter, exact, cancel);
+                return await store.AddPassesAsync(page, filter.Rules, cancel);
+            },
             cancellationToken
         );
     }

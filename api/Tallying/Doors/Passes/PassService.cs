@@ -5,6 +5,7 @@ internal sealed class PassService(
     Tickets tickets,
     AttendanceStore attendees,
     TicketStore ticketStore,
+    PassReminders reminders,
     EntryRulesLookup rules,
     CampaignActions actions,
     TimeProvider time
@@ -72,11 +73,9 @@ internal sealed class PassService(
         }
 
         await ticketStore.EnsureNotTransferredAsync(id);
-        return PassView.Create(
-            attendee.Certificate,
-            attendee.EntriesUsed,
-            await rules.GetCurrentAsync(slug),
-            time.GetUtcNow()
-        );
+        var current = await rules.GetCurrentAsync(slug);
+        var reminded = await reminders.ListAsync(attendee.Certificate, current, CancellationToken.None);
+        var pass = PassView.Create(attendee.Certificate, attendee.EntriesUsed, current, time.GetUtcNow());
+        return pass with { Reminders = reminded is [] ? null : reminded };
     }
 }

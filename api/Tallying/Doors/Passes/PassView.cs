@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>A certificate's balance in the main zone, and its period.</summary>
@@ -22,6 +24,10 @@ public sealed record PassView(
     Guid? SessionId = null
 )
 {
+    /// <summary>The emails that tell the holder that the pass expires, oldest first, if there are any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ExpiryReminder>? Reminders { get; init; }
+
     /// <summary>Whether a permit sets the validity, so that the ticket cannot be renewed.</summary>
     internal bool IsPermit { get; init; }
 

@@ -84,12 +84,13 @@ internal static class AttendeeMessageEndpoints
         string? type,
         string? search,
         Guid? sessionId,
+        string? pass,
         CancellationToken cancellationToken
     ) =>
         audiences.CountAsync(
             caller,
             slug,
-            new(status, zone, day, type, search, SessionId: sessionId),
+            new(status, zone, day, type, search, SessionId: sessionId, Pass: pass),
             cancellationToken
         );
 

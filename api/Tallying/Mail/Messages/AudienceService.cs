@@ -45,7 +45,7 @@ internal sealed class AudienceService(
         if (audience.Status == MessageAudience.WaitingStatus)
         {
             // Ignoring a filter would write to more people than were asked for.
-            string?[] otherFilters = [audience.Zone, audience.Day, audience.Search, audience.Finding];
+            string?[] otherFilters = [audience.Zone, audience.Day, audience.Search, audience.Finding, audience.Pass];
             return otherFilters.All(string.IsNullOrEmpty)
                 ? await store.ListWaitingAsync(slug, audience.SessionId, audience.Type, cancellationToken)
                 : throw ProblemException.ForField(
@@ -66,6 +66,7 @@ internal sealed class AudienceService(
         var query = new AttendeeQuery(audience.Status, audience.Zone, audience.Day, audience.Type)
         {
             SessionId = audience.SessionId,
+            Pass = audience.Pass,
         };
         var filter = query.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
         return await lists.NarrowAsync(caller, slug, filter, audience.Finding);

@@ -12,11 +12,18 @@ public sealed record WithdrawalFilter(
     string? Day = null,
     string? Type = null,
     string? Finding = null,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    string? Pass = null
 )
 {
     internal bool IsEmpty =>
-        string.IsNullOrWhiteSpace($"{Search?.Replace(',', ' ')}{Status}{Zone}{Day}{Type}{Finding}{SessionId}");
+        string.IsNullOrWhiteSpace($"{Search?.Replace(',', ' ')}{Status}{Zone}{Day}{Type}{Finding}{SessionId}{Pass}");
 
-    internal AttendeeQuery ToQuery() => new(Status, Zone, Day, Type) { Finding = Finding, SessionId = SessionId };
+    internal AttendeeQuery ToQuery() =>
+        new(Status, Zone, Day, Type)
+        {
+            Finding = Finding,
+            SessionId = SessionId,
+            Pass = Pass,
+        };
 }

@@ -201,7 +201,8 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
-            a.revoked, {sql.SessionId} AS session_id, {sql.Presence} AS presence, {rollState} AS roll_state
+            a.revoked, {sql.SessionId} AS session_id, {sql.Presence} AS presence, {rollState} AS roll_state,
+            NULL AS last_day, CAST(NULL AS integer) AS entries_left
             """;
 
         // The order by surname must match its index, which has no name_key.
@@ -218,6 +219,28 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
                 [SurnameSort] = "a.surname_key",
             },
         };
+    }
+
+    /// <summary>Adds the last days and the balances of the passes to a page of attendees.</summary>
+    public async Task<ListPage<AttendeeLine>> AddPassesAsync(
+        ListPage<AttendeeLine> page,
+        EntryRules rules,
+        CancellationToken cancellationToken
+    )
+    {
+        var standings = await new PassStandingReader(tables, rules).ReadAsync(
+            page.Items.Select(line => (line.Id, line.Type)),
+            cancellationToken
+        );
+        return page.Select(line =>
+            standings.TryGetValue(line.Id, out var pass)
+                ? line with
+                {
+                    LastDay = pass.LastDay,
+                    EntriesLeft = pass.EntriesLeft,
+                }
+                : line
+        );
     }
 
     /// <summary>Adds the details that the attendee index does not have to a page of attendees.</summary>

@@ -33,6 +33,9 @@ public sealed record AttendeeFilter(
     /// <summary>The session whose tickets to select, with the others that are expected at it or came. Null for all.</summary>
     public Guid? SessionId { get; init; }
 
+    /// <summary>One of <see cref="PassFilters"/>, or null for all tickets.</summary>
+    public string? Pass { get; init; }
+
     /// <summary>A session is over if the validity of its tickets ends by this time.</summary>
     internal DateTimeOffset EndedValidity => Now.AddMinutes(EventSession.MinMarginMinutes);
 

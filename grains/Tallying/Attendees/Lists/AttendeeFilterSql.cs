@@ -72,6 +72,11 @@ internal sealed class AttendeeFilterSql
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
             : "1 = 1";
+        if (filter.Pass is not null)
+        {
+            _isSelected += $" AND {CreatePassCondition()}";
+        }
+
         if (filter.Rules.Event.HasSessions)
         {
             SessionId = "a.session_id";
@@ -243,6 +248,18 @@ internal sealed class AttendeeFilterSql
 
     private static string SelectIds(Tables tables, string parameter) =>
         $"SELECT wanted FROM {tables.JsonRowsSql(parameter, "wanted uuid")}";
+
+    /// <remarks>The lists' covering indexes lack the session, so it is read only if there can be one.</remarks>
+    private string CreatePassCondition()
+    {
+        var details = _filter.Rules.Event;
+        var expiry = new PassExpirySql(_filter.Rules, "a.ticket_type", "a.valid_until", Parameters);
+        var condition =
+            _filter.Pass == PassFilters.Expired
+                ? expiry.HasExpired(_filter.Now)
+                : expiry.ExpiresSoon(_filter.Now, EventDays.GetDate(_filter.Now, details));
+        return $"NOT a.revoked AND {condition} {(details.HasSessions ? "AND a.session_id IS NULL" : "")}";
+    }
 
     private string CreateShownSession(string isOwn)
     {

@@ -48,6 +48,14 @@ public sealed record AttendeeLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RollState { get; init; }
 
+    /// <summary>Only for a pass that has an end: the last day on which it admits, in the event's time zone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? LastDay { get; init; }
+
+    /// <summary>Only for a pass with a fixed number of entries: its balance in the main zone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? EntriesLeft { get; init; }
+
     /// <inheritdoc cref="PresenceStates.Refine"/>
     public string GetShownStatus() => PresenceStates.Refine(Status, Presence);
 }

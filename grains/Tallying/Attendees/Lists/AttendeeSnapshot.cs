@@ -24,16 +24,19 @@ public sealed class AttendeeSnapshot : IDisposable
     private readonly Dictionary<Guid, FieldsLocation> _locations;
     private readonly Dictionary<Guid, Booking> _bookings = [];
     private readonly HashSet<Guid> _expired = [];
+    private readonly Dictionary<Guid, PassStanding> _passes;
     private readonly FileStream _file;
 
     private AttendeeSnapshot(
         ImmutableArray<Line> lines,
         IReadOnlyDictionary<Guid, EventSession> sessions,
+        Dictionary<Guid, PassStanding> passes,
         Func<FileStream> createFile
     )
     {
         _lines = lines;
         Sessions = sessions;
+        _passes = passes;
         _locations = lines.ToDictionary(line => line.Certificate, _ => default(FieldsLocation));
         _file = createFile();
     }
@@ -89,7 +92,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 answers,
                 line.SessionId is { } id ? Sessions.GetValueOrDefault(id) : null,
                 FindProblem(line),
-                line.Presence
+                line.Presence,
+                _passes.GetValueOrDefault(line.Certificate)
             );
         }
     }
@@ -124,7 +128,11 @@ public sealed class AttendeeSnapshot : IDisposable
         lines = lines.RemoveAll(line => withheld.Contains(ErasureKeys.AttendeeKind, line.Certificate));
         var sessionIds = lines.Select(line => line.SessionId);
         var sessions = await new EventSessionStore(tables).FindManyAsync(campaign, sessionIds, cancellationToken);
-        var snapshot = new AttendeeSnapshot(lines, sessions, createFile);
+        var passes = await new PassStandingReader(tables, filter.Rules).ReadAsync(
+            lines.Select(line => (line.Certificate, line.TicketType)),
+            cancellationToken
+        );
+        var snapshot = new AttendeeSnapshot(lines, sessions, passes, createFile);
         try
         {
             await snapshot.CopyFieldsAsync(tables, campaign, filter.Now, cancellationToken);

@@ -18,5 +18,6 @@ public sealed record ExportedAttendee(
     ImmutableArray<TextPair> Answers,
     EventSession? Session = null,
     ScanAnswer? Problem = null,
-    string? Presence = null
+    string? Presence = null,
+    PassStanding? Pass = null
 );

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying.Outbox;
 
 /// <summary>The filters and the search of the attendee list. Without any, a message goes to all attendees.</summary>
@@ -8,6 +10,7 @@ namespace Actors.Tallying.Outbox;
 /// <param name="Day">A date in the form <c>2026-06-12</c>.</param>
 /// <param name="Search">Search words. They can name a person, so a stored message has <c>…</c> instead.</param>
 /// <param name="Finding">The ID of a readiness finding.</param>
+/// <param name="Pass"><c>expiring</c> or <c>expired</c>.</param>
 public sealed record MessageAudience(
     string? Status = null,
     string? Zone = null,
@@ -15,7 +18,8 @@ public sealed record MessageAudience(
     string? Type = null,
     string? Search = null,
     string? Finding = null,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Pass = null
 )
 {
     public const string WaitingStatus = "waiting";

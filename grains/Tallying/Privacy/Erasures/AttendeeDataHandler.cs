@@ -13,6 +13,7 @@ internal sealed class AttendeeDataHandler(
     AttendanceIndex index,
     TicketStore ticketStore,
     RegisterTickStore ticks,
+    PassReminderStore reminders,
     EventSessionStore sessions,
     CertificateEraser eraser,
     BuyerDataHandler buyers,
@@ -83,6 +84,7 @@ internal sealed class AttendeeDataHandler(
         var messages = await records.ListMessagesAsync(ids, cancellationToken);
         var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
         var ticked = await ticks.ListAsync([chain[0].ToCertificate().HolderId], cancellationToken);
+        var reminded = await reminders.ListHistoryAsync(newest, cancellationToken);
         var booked = await sessions.FindManyAsync(
             chain[0].Campaign,
             chain.Select(ticket => ticket.SessionId).Concat(ticked.Select(tick => tick.SessionId)),
@@ -92,6 +94,7 @@ internal sealed class AttendeeDataHandler(
         [
             .. AttendeeExport.Create(chain, ownRows, messages, booked, extensions),
             .. AttendeeExport.DescribeTicks(ticked, booked),
+            .. AttendeeExport.DescribeReminders(reminded),
             .. signUp,
         ];
     }

@@ -90,6 +90,10 @@ internal static class AttendeeExport
             ];
     }
 
+    /// <summary>Returns the section for the reminders that a pass expires, if there are any.</summary>
+    public static PersonalDataSection[] DescribeReminders(ImmutableArray<ExpiryReminder> reminders) =>
+        reminders.IsEmpty ? [] : [ExpiryReminderExport.CreateSection(reminders)];
+
     private static PersonalDataSection CreateSection(
         string name,
         LocalizableText title,

@@ -40,6 +40,7 @@ internal sealed class CampaignEraser(
         var areRowsErased =
             await RepeatAsync(run, () => store.DeleteMailsAsync(campaign, cancellationToken))
             && await RepeatAsync(run, () => store.DeleteSignUpMailsAsync(campaign, cancellationToken))
+            && await RepeatAsync(run, () => store.DeletePassRemindersAsync(campaign, cancellationToken))
             && await EraseLogAndCertificatesAsync(run, cancellationToken)
             && await RepeatAsync(run, () => store.EraseOtherRowsAsync(campaign, run.Erasure, cancellationToken));
         if (!areRowsErased)

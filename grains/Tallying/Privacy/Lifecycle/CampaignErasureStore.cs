@@ -217,6 +217,11 @@ internal sealed class CampaignErasureStore(Tables tables, ImportMemory importMem
         return await tables.WriteAsync([delete], cancellationToken) > 0;
     }
 
+    /// <summary>Deletes the next reminders of passes, with their emails and their setting.</summary>
+    /// <returns>False if there were none.</returns>
+    public async Task<bool> DeletePassRemindersAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(PassReminderStore.EraseBatch(campaign, BatchSize), cancellationToken) > 0;
+
     public async Task DeleteReaderAsync(string campaign, Guid reader, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             [DoorsErasure.DeleteReader(reader), EventsErasure.DeleteReader(campaign, reader)],

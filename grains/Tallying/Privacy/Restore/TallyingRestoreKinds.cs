@@ -134,6 +134,11 @@ internal static class TallyingRestoreKinds
         {
             IsInferred = true,
         },
+        PassReminderStore.Table.CreateRestoreKind(
+            "sent-pass-reminders",
+            Translatable("reminders that were already sent for passes"),
+            "later.key IN (SELECT campaign || '/' || lower(hex(certificate)) FROM main.tally_certificate)"
+        ),
         new("disconnected-shops", Translatable("disconnected ticket shops"), [s_shops], KeepDisconnectedShopsAsync)
         {
             IsInferred = true,

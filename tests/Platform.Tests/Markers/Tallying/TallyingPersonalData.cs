@@ -13,6 +13,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_outbox", Deleted, "Name and address of a ticket email or a message"),
             new("tally_message", Deleted, "What staff wrote to attendees"),
             new("tally_sign_up", Deleted, "Name, address and answers of a sign-up"),
+            new("tally_pass_reminder", NotPlanted, "A holder's address and reminders, only after a daily run"),
             new("tally_lost_ticket", NotPlanted, "Name and address of a ticket, only after a restore"),
             new("tally_series", NotPersonal, "The rules of series of sessions"),
             new("tally_session", NotPersonal, "The times and places of sessions"),
@@ -53,6 +54,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_campaign_lifecycle", NotPersonal, "Stages of events"),
             new("tally_data_generation", NotPersonal, "A counter per event"),
             new("tally_import", NotPersonal, "How many rows the latest import has saved"),
+            new("tally_pass_reminder_setting", NotPersonal, "Whether reminders are sent, and their text"),
             new("tally_letter", NotPersonal, "The template of ticket emails"),
             new("tally_attendee_cursor", NotPersonal, "Log positions"),
         ];

@@ -33,6 +33,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write tally.desk    POST   /api/campaigns/{slug}/desk/members
             tally.write tally.desk    POST   /api/campaigns/{slug}/desk/walk-ins/{certificateId}/renew
             tally.write               POST   /api/campaigns/{slug}/ticket-types/{type}/apply-period
+            tally.read                GET    /api/campaigns/{slug}/pass-reminders
+            tally.admin               PUT    /api/campaigns/{slug}/pass-reminders
             tally.admin               GET    /api/campaigns/{slug}/certificates/{certificateId}/erasure
             tally.admin               POST   /api/campaigns/{slug}/certificates/{certificateId}/erasure
             tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/replace
@@ -366,6 +368,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
             tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding tally_series tally_session_run
-            tally_arrival tally_arrival_total tally_date_figure tally_visitor_count
+            tally_arrival tally_arrival_total tally_date_figure tally_visitor_count tally_pass_reminder_setting
             """;
 }

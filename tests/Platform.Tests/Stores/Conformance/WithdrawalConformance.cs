@@ -40,6 +40,7 @@ public abstract class WithdrawalConformance : IDisposable
         Assert.Equal(ReplacedData.Continued, report.Replaced);
         Assert.Empty(report.Incomplete);
         Assert.Equal(1, report.Lost["edited-messages"]);
+        Assert.Equal(1, report.Kept["sent-pass-reminders"]);
         var kinds = PlatformRestoreKinds.ListWithdrawals(SiloModules.All.GetSchemas());
         Assert.Empty(kinds.Select(kind => kind.Name).Except(report.Kept.Keys));
         await AssertWithdrawnAsync(after);

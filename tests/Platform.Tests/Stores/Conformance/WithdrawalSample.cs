@@ -193,6 +193,15 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         await WriteStateAsync("print-file", "print-file:PIN", new PrintFileState { File = CreateFile() });
         await services.GetRequiredService<WebhookStore>().SetSecretAsync("rotated", "new", null, Cancellation);
         await ExecuteAsync(
+            $"""
+            INSERT INTO permit_reminder (key, ends, day, state) VALUES ('manual_3', 9, 1, 2);
+            INSERT INTO tally_pass_reminder (key, ends, day, state, mail_id)
+            VALUES ('{Campaign}/{Blocked:N}', 9, 1, 1, 'pass-reminder-1'), ('{Campaign}/{Unblocked:N}', 9, 1, 1, 'pass-reminder-2');
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload)
+            VALUES ('pass-reminder-1', 2, 1, 0, @bytes), ('pass-reminder-2', 1, 0, 0, @bytes)
+            """
+        );
+        await ExecuteAsync(
             """
             UPDATE api_token SET revoked_at = 1 WHERE id = 'stolen';
             UPDATE staff_account SET deactivated_at = 1 WHERE id = 'left';
