@@ -12,6 +12,8 @@ public static class PermitKinds
     private const int MaxMonths = 1_200;
     private const int MaxDays = 3_660;
 
+    internal static LocalizableText TooMany { get; } = Translatable("You can have at most {max} kinds.", MaxCount);
+
     public static PermitKind? Find(this IEnumerable<PermitKind> kinds, string? id) =>
         kinds.FirstOrDefault(kind => kind.Id == id);
 
@@ -64,7 +66,7 @@ public static class PermitKinds
                 "name",
                 Translatable("There already is a kind named “{name}”.", name)
             ),
-            _ when others.Count >= MaxCount => ("name", Translatable("You can have at most {max} kinds.", MaxCount)),
+            _ when others.Count >= MaxCount => ("name", TooMany),
             { Id: DossierKind.Id } when lengths.Contains(value: true) || kind.ReminderText is not null => (
                 "id",
                 Translatable("Dossiers get their dates from their source, so their kind has only a name.")

@@ -47,6 +47,22 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     }
 
     [Fact]
+    public async Task Reminder_OfAPermitWithAKind_HasTheKindsText_AndNoneIsPlannedWithoutAnEnd()
+    {
+        var kind = new PermitKind("terrace", "Terrace") { ReminderText = "Bring a plan." };
+        await Storage.GetService<PermitKindStore>().ChangeAsync(kinds => kinds.Add(kind), Cancellation);
+        await SaveAsync(Expiring with { Kind = kind.Id });
+        await SaveAsync(Expiring with { Kind = kind.Id, Ends = PermitTerm.NoEnd }, "manual_2");
+        await SwitchOnAsync();
+
+        Assert.Empty(await Reminders.FindCurrentAsync(["manual_2"], Today, Cancellation));
+        Assert.Equal(1, await RunAsync());
+        var mail = Encoding.UTF8.GetString(Assert.Single(await ClaimMailsAsync()).Payload);
+        Assert.Contains("Bring a plan.", mail, StringComparison.Ordinal);
+        Assert.DoesNotContain("Come to desk 4.", mail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task ExpiringPermits_AreListedAndReminded_UnlessRenewedOrWithdrawn()
     {
         await SaveAsync(Expiring with { Ends = Today.AddDays(30) });
