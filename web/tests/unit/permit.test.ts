@@ -221,6 +221,11 @@ describe('the displayed result', () => {
     expect(answer.explanation).toMatch(/2026 to .*2027 inclusive/);
   });
 
+  it.each(['valid', 'upcoming'] as const)('gives the first day of a %s permit without an end', (kind) => {
+    const answer = describeCheckResult({ kind, permit: { ...permit, date_de_fin_apt: '' } }, question, today);
+    expect(answer.explanation).toMatch(/2026, with no end date/);
+  });
+
   it('omits missing dates', () => {
     const introduction: Permit = {
       ...permit,

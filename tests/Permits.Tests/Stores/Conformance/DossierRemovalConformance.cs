@@ -47,6 +47,24 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
     }
 
     [Fact]
+    public async Task ReadExpired_PermitsWithoutAnEnd_ListsOnlyTheWithdrawnOne()
+    {
+        var entry = new PermitEntry("", "Blue Door", BirthDate: null, s_march, PermitTerm.NoEnd);
+        await WriteAsync("manual_100001", withdrawnAt: null);
+        await WriteAsync("manual_100002", PermitSample.Noon);
+        var later = PermitSample.Noon.AddYears(1);
+
+        Assert.Equal("manual_100002", await ListExpiredAsync(new(later, later, later)));
+
+        async Task WriteAsync(string key, DateTimeOffset? withdrawnAt)
+        {
+            var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), stored: null, PermitSample.Noon);
+            var stored = StoredDossier.From(old: null, record, PermitSample.Noon);
+            await Dossiers.WriteAsync(stored with { Version = 1, WithdrawnAt = withdrawnAt }, Cancellation);
+        }
+    }
+
+    [Fact]
     public async Task Delete_ErasedOrExpired_LeavesACountAndOnlyAnExpiryLeavesATombstone()
     {
         await Dossiers.WriteAsync(CreateDecided("1-kept", DossierState.Refused), Cancellation);
