@@ -11,13 +11,15 @@ internal sealed partial class RowCollector(CancellationToken cancellationToken)
     public const int MaxCells = 6_000_000;
     private const int MaxCharacters = 2 * SheetReader.MaxBytes;
 
-    public static readonly LocalizableText TooManyColumns = Translatable(
-        "The file has more than {max} columns. Remove those that you do not need.",
+    public static readonly LocalizableText TooManyColumns = TranslatablePlural(
+        "The file has more than {count} column. Remove those that you do not need.",
+        "The file has more than {count} columns. Remove those that you do not need.",
         MaxColumns
     );
 
-    private static readonly LocalizableText s_tooManyRows = Translatable(
-        "The file has more than {max} rows. Split it.",
+    private static readonly LocalizableText s_tooManyRows = TranslatablePlural(
+        "The file has more than {count} row. Split it.",
+        "The file has more than {count} rows. Split it.",
         SheetLimits.MaxRows
     );
 
