@@ -152,9 +152,14 @@ internal sealed partial class DossierGrain(
             status = old is null
                 ? await persistence.GetCreateStatusAsync(Key, record with { ProcessedAt = null })
                 : DossierUpdateRules.GetStatus(old, command);
+            var baseline = command.Baseline
+                ?? old?.Baseline?.AfterEdit(ManualPermits.ToEntry(old.Record), command.Entry);
             var entered = StoredDossier
                 .From(old, record, now)
-                .WithImport(command.ImportId, command.ImportSize, old?.Record);
+                .WithImport(command.ImportId, command.ImportSize, old?.Record) with
+            {
+                Baseline = baseline,
+            };
             if (isTransfer)
             {
                 // An undo would need the former holder's values, and would make that holder's link valid again.
@@ -181,6 +186,16 @@ internal sealed partial class DossierGrain(
         }
 
         return status;
+    }
+
+    public async Task SetBaselineAsync(PermitEntry entry, PermitBaseline baseline)
+    {
+        await ChangeAsync(old =>
+        {
+            var hasValues = ManualPermits.ToEntry(old.Record).WithTerm(entry.GetTerm()) == entry;
+            return hasValues && old.Baseline != baseline ? old with { Baseline = baseline } : old;
+        });
+        DeactivateOnIdle();
     }
 
     public async Task<RenewalOutcome> RenewAsync(PermitTerm term, Guid? importId, int importSize, string? reason = null)
@@ -265,8 +280,14 @@ internal sealed partial class DossierGrain(
         }
 
         var values = ManualPermits.ToDossier(Key, last.Replaced) with { EarlierTerms = last.EarlierTerms };
-        var record = ManualPermits.Complete(values, stored, time.GetUtcNow());
-        var restored = StoredDossier.From(stored with { Imports = earlier }, record, time.GetUtcNow());
+        var basis = stored with
+        {
+            Record = last.AddedCheckCode ? stored.Record with { CheckCode = null } : stored.Record,
+            Imports = earlier,
+            Baseline = last.IsRenewal ? stored.Baseline : last.Baseline,
+        };
+        var record = ManualPermits.Complete(values, basis, time.GetUtcNow());
+        var restored = StoredDossier.From(basis, record, time.GetUtcNow());
         await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
         await SyncCertificateAsync();
         DeactivateOnIdle();

@@ -153,6 +153,7 @@ internal sealed class PermitImportService(
         var saved = await bulk.CallEachAsync(plan.Permits, permit => SaveAsync(permit, id, size));
         var byLine = saved.ToDictionary(row => row.Source.Line);
         var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
+        await RememberUnchangedAsync(bulk, plan);
 
         // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
         var isRepeat = !rows.Exists(IsChange);
@@ -179,6 +180,22 @@ internal sealed class PermitImportService(
         // Only a plan says which rows are new. Refusing some of them changes the warnings of the others.
         var retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
         return retired.Count == 0 ? plan : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today);
+    }
+
+    /// <summary>Stores the baselines of unchanged permits, so that the next file is compared with this one.</summary>
+    private async Task RememberUnchangedAsync(BulkWrite bulk, PermitImportPlan plan)
+    {
+        var permits = plan.Permits.Where(permit =>
+            permit is { Row.Outcome: ImportOutcome.Unchanged, Baseline: not null }
+        );
+        await bulk.CallEachAsync(permits.ToList(), RememberAsync);
+
+        async Task<string> RememberAsync(PlannedPermit permit)
+        {
+            var key = ManualPermits.GetKey(permit.Number!.Value);
+            await grains.GetDossierGrain(key).SetBaselineAsync(permit.Entry, permit.Baseline!);
+            return key;
+        }
     }
 
     /// <summary>Keeps the undo of an earlier import from taking back what this one lists too (ADR 149).</summary>
@@ -213,7 +230,9 @@ internal sealed class PermitImportService(
         )
         {
             OtherTerms = permit.OtherTerms,
+            ReplacedTerms = permit.ReplacedTerms,
             IsNewHolder = permit.IsNewHolder,
+            Baseline = permit.Baseline,
         };
         try
         {

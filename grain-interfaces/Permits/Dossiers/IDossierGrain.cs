@@ -121,6 +121,11 @@ public interface IDossierGrain : IGrainWithStringKey
     [Alias("enter"), Idempotent]
     Task<SaveDossierStatus> EnterAsync(EnterPermit command);
 
+    /// <summary>Remembers what an import has read for a permit that it leaves unchanged.</summary>
+    /// <param name="entry">The permit's values as the import saw them. With any others, nothing is stored.</param>
+    [Alias("set-baseline"), Idempotent]
+    Task SetBaselineAsync(PermitEntry entry, PermitBaseline baseline);
+
     /// <summary>Adds a term to a permit that has no source.</summary>
     /// <param name="importId">The ID with which a renewal of many permits is undone like an import, or null.</param>
     /// <param name="importSize">The number of permits that are renewed together.</param>

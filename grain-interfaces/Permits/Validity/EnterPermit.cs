@@ -21,4 +21,14 @@ public sealed record EnterPermit(PermitEntry Entry, bool MayReplace = false, Gui
     /// </summary>
     [Id(2)]
     public bool IsNewHolder { get; init; }
+
+    /// <summary>The stored terms that a file corrects. They are removed before the new ones are added.</summary>
+    [Id(3)]
+    public ImmutableArray<PermitTerm> ReplacedTerms { get; init; } = [];
+
+    /// <summary>
+    /// What the imports have read for the permit, including this one. It is null for an edit by staff.
+    /// </summary>
+    [Id(4)]
+    public PermitBaseline? Baseline { get; init; }
 }

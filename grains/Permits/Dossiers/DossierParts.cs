@@ -27,6 +27,7 @@ internal sealed class DossierParts(IEnumerable<DossierParts.Row> rows)
             WithdrawnAt = withdrawnAt,
             IsWithdrawnByDossier = document.IsWithdrawnByDossier,
             Imports = [.. imports ?? []],
+            Baseline = document.Baseline,
             FormerImports = document.FormerImports,
             MergedCertificates = document.MergedCertificates,
             RevokedCertificates = [.. document.RevokedCertificates ?? []],

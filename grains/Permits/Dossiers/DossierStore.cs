@@ -444,6 +444,8 @@ public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
         PermitImportStep[]? Imports
     )
     {
+        public PermitBaseline? Baseline { get; init; }
+
         public ImmutableArray<Guid> FormerImports { get; init; } = [];
 
         public ImmutableArray<DossierCertificate> MergedCertificates { get; init; } = [];

@@ -29,6 +29,9 @@ internal sealed record StoredDossier(
     /// <summary>The imports that can be undone in turn, oldest first. Other decisions close them (ADR 149).</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
 
+    /// <summary>What the imports last read for the permit, or null if its values are of unknown origin.</summary>
+    public PermitBaseline? Baseline { get; init; }
+
     /// <summary>The imports whose change can no longer be undone, so that their undo can name this permit.</summary>
     public ImmutableArray<Guid> FormerImports { get; init; } = [];
 
@@ -86,6 +89,7 @@ internal sealed record StoredDossier(
         {
             Record = Record with { CheckCode = null, Merged = [], Fields = [] },
             Alerts = [],
+            Baseline = null,
             Transfers = Transfers + 1,
             TransferredAt = now,
             RevokedCertificates = [],
@@ -163,6 +167,8 @@ internal sealed record StoredDossier(
         var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size)
         {
             EarlierTerms = replaced?.EarlierTerms ?? [],
+            Baseline = isRenewal ? null : Baseline,
+            AddedCheckCode = replaced is { CheckCode: null } && Record.CheckCode is not null,
             IsRenewal = isRenewal,
         };
         return (this with { Imports = Imports.Add(step) }).KeepLastImports(MaxImportSteps);
@@ -193,16 +199,16 @@ internal sealed record StoredDossier(
         return this with
         {
             Record = Record with { Details = Record.Details?.Without(id) },
+            Baseline = Baseline?.WithoutDetail(id),
             Imports = [.. Imports.Select(Clear)],
         };
 
         PermitImportStep Clear(PermitImportStep step) =>
-            step.Replaced is { Details: { } details } entry
-                ? step with
-                {
-                    Replaced = entry with { Details = details.Without(id) },
-                }
-                : step;
+            step with
+            {
+                Replaced = step.Replaced is { } entry ? entry with { Details = entry.Details?.Without(id) } : null,
+                Baseline = step.Baseline?.WithoutDetail(id),
+            };
     }
 
     /// <summary>

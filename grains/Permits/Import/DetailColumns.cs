@@ -5,7 +5,7 @@ namespace Actors.Permits;
 /// <summary>The columns of a list of permits that hold the office's own details.</summary>
 public static class DetailColumns
 {
-    private const string Prefix = "details.";
+    internal const string Prefix = "details.";
 
     public static ImportField ToField(OfficeDetail detail) => new(Prefix + detail.Id, Verbatim(detail.Name), detail.Id);
 

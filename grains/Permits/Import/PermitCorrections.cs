@@ -9,85 +9,191 @@ internal static class PermitCorrections
     private const string Separate = "separate";
     private const string Transfer = "transfer";
 
+    /// <summary>A file repeats the register if at least one row in this many is a stored permit.</summary>
+    private const int MaxRowsPerStoredPermit = 10;
+
     private static readonly ImportChoice[] s_choices =
     [
         new(Separate, Translatable("No, keep the stored permit as it is")),
-        new(Correct, Translatable("Yes, correct the stored permit")),
+        new(Correct, Translatable("Yes, update the stored permit")),
         new(Transfer, Translatable("No, give the stored permit to this new holder")),
     ];
 
-    /// <summary>Returns the permits that the user chose to correct or to transfer, by line.</summary>
-    public static Dictionary<int, (KnownPermit Permit, bool IsNewHolder)> Ask(
+    /// <summary>Returns the numbers of the permits that the user chose to correct or to transfer, by line.</summary>
+    public static Dictionary<int, (long Number, bool IsNewHolder)> Ask(
         PlannedPermit[] plan,
         IReadOnlyList<KnownPermit> stored,
         QuestionList questions
     )
     {
-        var candidates = FindCandidates(plan, stored).ToList();
-        if (candidates.Count == 0)
+        var chosen = new Dictionary<int, (long Number, bool IsNewHolder)>();
+        var candidates = FindCandidates(plan, stored).OrderBy(candidate => candidate.Row.Source.Line);
+        foreach (var group in candidates.GroupBy(candidate => candidate.Likeness.IsLikely).OrderBy(group => !group.Key))
+        {
+            var asked = group.ToList();
+            var rows = asked.ConvertAll(candidate =>
+                (Key: $"{candidate.Permit.Number}", candidate.Row.Source.Line, Text: Describe(candidate))
+            );
+            var text = rows is [var only]
+                ? only.Text
+                : Translatable("Are these rows permits that are already in the list?");
+            var answers = questions.AskForEach(CreateQuestion(asked, text), rows);
+            foreach (var (candidate, answer) in asked.Zip(answers).Where(pair => pair.Second is Correct or Transfer))
+            {
+                foreach (var planned in candidate.Series)
+                {
+                    chosen[planned.Row.Source.Line] = (candidate.Permit.Number, answer is Transfer);
+                }
+            }
+        }
+
+        return chosen;
+    }
+
+    private static ImportQuestion CreateQuestion(List<Candidate> candidates, LocalizableText text)
+    {
+        var count = candidates.Count;
+        if (candidates[0].Likeness.IsLikely)
+        {
+            return new("likely-corrections", Translatable("Probably the same permits"), text, count, s_choices)
+            {
+                Suggestion = Correct,
+            };
+        }
+
+        // Without an answer, a row with another holder's number is refused, which does no harm.
+        var addsPermit = candidates.Exists(candidate => candidate.Row.Outcome is ImportOutcome.New);
+        return new("corrections", Translatable("Similar permits"), text, count, s_choices)
+        {
+            Answer = addsPermit ? null : Separate,
+            Suggestion = Separate,
+        };
+    }
+
+    /// <summary>Pairs the unmatched rows with similar permits that no other row describes, the closest first.</summary>
+    private static List<Candidate> FindCandidates(PlannedPermit[] plan, IReadOnlyList<KnownPermit> stored)
+    {
+        var unmatched = plan.Where(IsUnmatched).ToList();
+        var listed = plan.Where(planned => !IsUnmatched(planned)).ToLookup(planned => planned.Number);
+        var unlisted = stored
+            .Select(permit => FindUnlisted(permit, listed[permit.Number]))
+            .OfType<KnownPermit>()
+            .ToList();
+        if (unmatched.Count == 0 || unlisted.Count == 0)
         {
             return [];
         }
 
-        var rows = candidates.ConvertAll(pair =>
-            (Key: $"{pair.Permit.Number}", pair.Row.Source.Line, Text: Describe(pair.Row, pair.Permit))
-        );
-        var text = rows is [var only] ? only.Text : Translatable("Do these rows correct permits in the list?");
-        var question = new ImportQuestion("corrections", Translatable("Similar permits"), text, rows.Count, s_choices);
-        var answers = questions.AskForEach(question with { Answer = Separate }, rows);
-        return candidates
-            .Zip(answers, (candidate, answer) => (candidate.Row.Source.Line, candidate.Permit, Answer: answer))
-            .Where(row => row.Answer is Correct or Transfer)
-            .ToDictionary(row => row.Line, row => (row.Permit, row.Answer is Transfer));
-    }
+        var allSeries = PermitSeries.Group(unmatched).SelectMany(SplitByHolder).ToList();
+        var listedCount = stored.Count(permit => listed.Contains(permit.Number));
+        var isListedAgain = listedCount > 0 && listedCount * MaxRowsPerStoredPermit >= plan.Length;
+        var similar = new SimilarPermits(stored, unlisted, allSeries.Select(series => series[^1].Entry), isListedAgain);
+        var ranked = allSeries
+            .SelectMany(series => ListCandidates(series, similar))
+            .Where(candidate => !listed.Contains(candidate.Permit.Number) || MayCorrectOneTerm(candidate))
+            .OrderBy(candidate =>
+                (candidate.Series[0].Number is null, !candidate.Likeness.IsLikely, candidate.Likeness.DifferenceCount)
+            )
+            .ThenBy(candidate => (candidate.Row.Source.Line, candidate.Permit.Number));
 
-    /// <summary>Pairs unmatched rows with similar permits for the same term that no other row describes.</summary>
-    private static IEnumerable<(ImportRow Row, KnownPermit Permit)> FindCandidates(
-        PlannedPermit[] plan,
-        IReadOnlyList<KnownPermit> stored
-    )
-    {
-        var described = plan.Where(planned => !IsUnmatched(planned)).Select(planned => planned.Number).ToHashSet();
-        var free = stored.Where(permit => !described.Contains(permit.Number)).ToDictionary(permit => permit.Number);
-        var related = new RelatedPermits([.. free.Values]);
-        foreach (var (row, number, entry) in plan.Where(IsUnmatched))
+        var pairs = new List<Candidate>();
+        var numbers = new HashSet<long>();
+        var lines = new HashSet<int>();
+        foreach (var candidate in ranked)
         {
-            var permit = number is { } given
-                ? free.GetValueOrDefault(given)
-                : related
-                    .List(entry)
-                    .Where(other => free.ContainsKey(other.Number) && other.HasSameTerm(entry))
-                    .MaxBy(other => GetLikeness(other.Entry, entry));
-            if (permit is not null && permit.HasSameTerm(entry))
+            if (!lines.Contains(candidate.Row.Source.Line) && numbers.Add(candidate.Permit.Number))
             {
-                free.Remove(permit.Number);
-                yield return (row, permit);
+                lines.Add(candidate.Row.Source.Line);
+                pairs.Add(candidate);
             }
         }
+
+        return pairs;
     }
 
     private static bool IsUnmatched(PlannedPermit planned) =>
         planned.Row.Outcome is ImportOutcome.New || planned.Row.Problem?.Code == PermitRefusals.NumberTaken.Code;
 
-    /// <summary>Lists which values are equal, the most telling first.</summary>
-    private static (bool, bool, bool, bool, bool) GetLikeness(PermitEntry one, PermitEntry other) =>
-        (
-            one.LastName == other.LastName,
-            one.FirstName == other.FirstName,
-            one.Purpose == other.Purpose,
-            one.Starts == other.Starts,
-            one.Ends == other.Ends
+    /// <summary>
+    /// Returns the permit with only the terms that none of its rows overlaps, or null if there is none.
+    /// </summary>
+    private static KnownPermit? FindUnlisted(KnownPermit permit, IEnumerable<PlannedPermit> rows)
+    {
+        var listed = rows.Select(planned => planned.Entry.GetTerm()).ToList();
+        if (listed.Count == 0)
+        {
+            return permit;
+        }
+
+        return
+            !permit.EarlierTerms.IsEmpty
+            && permit.Terms.RemoveAll(term => listed.Exists(term.Overlaps)) is [.. var earlier, var last]
+            ? permit with
+            {
+                Entry = permit.Entry.WithTerm(last),
+                EarlierTerms = earlier,
+            }
+            : null;
+    }
+
+    /// <summary>Other rows list this permit, so it keeps its holder and gets no further term from a guess.</summary>
+    private static bool MayCorrectOneTerm(Candidate candidate) =>
+        candidate.Likeness.IsLikely && candidate.Permit.Overlaps(candidate.Series[^1].Entry);
+
+    /// <summary>Rows that were refused for their number can name several people, or repeat a term.</summary>
+    private static IEnumerable<List<PlannedPermit>> SplitByHolder(List<PlannedPermit> series)
+    {
+        if (series.Count == 1)
+        {
+            return [series];
+        }
+
+        return series
+            .GroupBy(planned => RelatedPermits.GetNameKey(planned.Entry), StringComparer.Ordinal)
+            .Select(rows => rows.DistinctBy(planned => planned.Entry.Starts).ToList());
+    }
+
+    private static IEnumerable<Candidate> ListCandidates(List<PlannedPermit> series, SimilarPermits similar)
+    {
+        if (series[^1].Number is { } number)
+        {
+            return similar.Find(number, series[^1].Entry) is { } found
+                ? [new(series, found.Permit, found.Likeness)]
+                : [];
+        }
+
+        return series.SelectMany(
+            planned => similar.List(planned.Entry),
+            (_, match) => new Candidate(series, match.Permit, match.Likeness)
+        );
+    }
+
+    private static LocalizableText Describe(Candidate candidate) =>
+        Translatable(
+            "Is the row “{row}” permit {number} ({details})?",
+            Describe(candidate.Series[^1].Entry, candidate.Permit.Entry),
+            $"{candidate.Permit.Number}",
+            Describe(candidate.Permit.Entry, candidate.Series[^1].Entry)
         );
 
-    private static LocalizableText Describe(ImportRow row, KnownPermit permit)
+    /// <summary>Returns the name and the values that the other side does not have.</summary>
+    private static string Describe(PermitEntry entry, PermitEntry other)
     {
-        var old = permit.Entry;
-        var details = ImportRow.JoinDetails($"{old.FirstName} {old.LastName}".Trim(), old.Reference, old.Purpose);
-        return Translatable(
-            "Does the row “{name}” correct permit {number} ({details})?",
-            row.Name,
-            $"{permit.Number}",
-            details
-        );
+        string[] unlisted = [PermitColumns.FirstName.Name, PermitColumns.LastName.Name, KindColumn.Field.Name];
+        var values = entry
+            .ListFilled()
+            .Except(unlisted, StringComparer.Ordinal)
+            .Where(name => entry.GetValue(name) != other.GetValue(name))
+            .Select(entry.GetValue);
+        var term = entry.GetTerm() == other.GetTerm() ? null : PermitTermRows.Describe(entry.GetTerm());
+        return ImportRow.JoinDetails([$"{entry.FirstName} {entry.LastName}".Trim(), .. values, term]);
+    }
+
+    /// <param name="Series">
+    /// The rows that would be the terms of one new permit, or are refused for their number.
+    /// </param>
+    private sealed record Candidate(List<PlannedPermit> Series, KnownPermit Permit, PermitLikeness Likeness)
+    {
+        public ImportRow Row => Series[^1].Row;
     }
 }

@@ -14,40 +14,9 @@ public sealed class PermitImportPlanner
     {
         IsAboutFile = true,
     };
-    private static readonly ImportProblem s_appliesEarly = new(
-        "applies_early",
-        Translatable(
-            "The new values apply at once, also to the current term. To avoid that, "
-                + "import this row when its term starts."
-        )
-    );
-    private static readonly ImportProblem s_staysWithdrawn = new(
-        "stays_withdrawn",
-        Translatable("This permit was withdrawn, and stays withdrawn.")
-    );
     private static readonly ImportProblem s_notWithdrawn = new(
         "not_withdrawn",
         Translatable("This permit is already in the list. To end it, withdraw it on its page.")
-    );
-    private static readonly ImportProblem s_endsValidity = new(
-        "ends_validity",
-        Translatable("This permit is valid today. With these dates, it no longer is.")
-    );
-    private static readonly ImportProblem s_termOverlaps = new(
-        "term_overlaps",
-        Translatable(
-            "This row adds a term that overlaps another. If it is a correction, remove the wrong term afterwards."
-        )
-    );
-    private static readonly ImportProblem s_needsNewSheet = new(
-        "needs_new_sheet",
-        Translatable("The date of birth changes, so the holder needs a new sheet or link.")
-    );
-    private static readonly ImportProblem s_newHolder = new(
-        "new_holder",
-        Translatable(
-            "The former holder’s sheet, link and QR code stop working. Undoing the import does not change that."
-        )
     );
     private static readonly ImportProblem s_localeIgnored = new(
         "locale_ignored",
@@ -64,20 +33,26 @@ public sealed class PermitImportPlanner
     /// <summary>The lines of each permit. A permit without a number is identified by its values.</summary>
     private readonly Dictionary<(long? Number, PermitEntry? Entry), List<(int Line, PermitEntry Entry)>> _lines = [];
     private readonly ImportTable _table;
+    private readonly Dictionary<long, KnownPermit> _stored;
     private readonly PermitMatcher _matcher;
+
+    /// <summary>Has the permits that staff have changed since their import, as they were imported.</summary>
+    private readonly PermitMatcher _listedMatcher;
     private readonly IReadOnlySet<long> _sourceNumbers;
     private readonly DateOnly _today;
     private readonly ExportedPermitColumns? _export;
 
     private PermitImportPlanner(
         ImportTable table,
-        PermitMatcher matcher,
+        IReadOnlyList<KnownPermit> stored,
         IReadOnlySet<long> sourceNumbers,
         DateOnly today
     )
     {
         _table = table;
-        _matcher = matcher;
+        _stored = stored.ToDictionary(permit => permit.Number);
+        _matcher = new(stored);
+        _listedMatcher = new([.. stored.Select(permit => permit.FindAsListed()).OfType<KnownPermit>()]);
         _sourceNumbers = sourceNumbers;
         _today = today;
         _export = ExportedPermitColumns.Find(table);
@@ -95,7 +70,7 @@ public sealed class PermitImportPlanner
     {
         var questions = new QuestionList(table);
         table = PermitCells.Resolve(table, stored, questions);
-        var planner = new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today);
+        var planner = new PermitImportPlanner(table, stored, sourceNumbers, today);
         return new PermitImportPlan(planner.PlanRows(stored, retiredLines, questions), questions.Questions);
     }
 
@@ -111,7 +86,7 @@ public sealed class PermitImportPlanner
             StatusChoices.ForMembers,
             (_, text) => text
         );
-        var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
+        var plan = MatchRows(screening);
         if (HolderQuestion.Ask(_table, questions) is { } problem)
         {
             return Array.ConvertAll(plan, planned =>
@@ -124,7 +99,7 @@ public sealed class PermitImportPlanner
 
         plan = UnreadableNumbers.Ask(plan, _table, questions);
         var corrections = PermitCorrections.Ask(plan, stored, questions);
-        var combined = PermitTermRows.Combine(Array.ConvertAll(plan, Correct), stored);
+        var combined = PlanPermits(Array.ConvertAll(plan, Correct), questions);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);
 
         PlannedPermit RejectIfRetired(PlannedPermit planned)
@@ -145,53 +120,47 @@ public sealed class PermitImportPlanner
                 return planned;
             }
 
-            var row = planned.Row with { Problem = null, Warnings = [] };
-            var warned = row.WarnIfProblem(screening.FindWarning(row.Source));
-            return PlanUpdate(warned, chosen.Permit, planned.Entry, chosen.IsNewHolder);
+            // The other warnings of a new row do not apply to a stored permit.
+            var row = planned.Row with { Outcome = ImportOutcome.Updated, Problem = null, Warnings = [] };
+            return planned with
+            {
+                Row = WarnAboutCells(row, planned.Entry, screening),
+                Number = chosen.Number,
+                IsConfirmed = true,
+                IsNewHolder = chosen.IsNewHolder,
+            };
         }
     }
 
-    /// <summary>An empty cell or a missing column keeps the stored value, unless it is a former holder's.</summary>
-    private PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry, bool isNewHolder)
+    /// <summary>
+    /// Finds each row's permit. A changed row must not take the permit that a later row describes exactly.
+    /// </summary>
+    private PlannedPermit[] MatchRows(RowScreening screening)
     {
-        var term = entry.GetTerm();
-        var terms = known.Terms.Put(term);
-        var old = known.Entry.WithTerm(term);
-
-        // The file of a past term must not bring back the values that a renewal has changed.
-        var isPast = term != terms[^1] && term.Ends < _today;
-        var isTransfer = isNewHolder && !isPast;
-        var kept = isTransfer ? known with { Entry = PermitHolderRules.WithoutHolder(known.Entry) } : known;
-        var merged = isPast ? old : kept.Merge(entry);
-        var compared = row with
-        {
-            Outcome = known.Has(merged) ? ImportOutcome.Unchanged : ImportOutcome.Updated,
-            Changes =
-            [
-                .. PermitTermRows.ListChanges(known, term),
-                .. PermitColumns.ListChanges(old, merged),
-                .. DetailColumns.ListChanges(_table, old, merged),
-            ],
-        };
-        var endsValidity = !known.IsWithdrawn && CoversToday(known.Terms) && !CoversToday(terms);
-        var appliesEarly = term.Starts > _today && CoversToday(terms) && !RenewalMatcher.HasPurpose(known, merged);
-        var needsNewSheet =
-            !isTransfer && !known.NeedsCheckCode && old.BirthDate is not null && old.BirthDate != merged.BirthDate;
-        var warned = compared
-            .WarnIfProblem(isTransfer ? s_newHolder : null)
-            .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
-            .WarnIfProblem(!known.HasSameTerm(entry) && known.Overlaps(entry) ? s_termOverlaps : null)
-            .WarnIfProblem(appliesEarly ? s_appliesEarly : null)
-            .WarnIfProblem(endsValidity ? s_endsValidity : null)
-            .WarnIfProblem(needsNewSheet ? s_needsNewSheet : null)
-            .WarnIfProblem(FindEndWarning(merged, known.Terms.FirstOrDefault(term.IsVersionOf)));
-        return new(warned, known.Number, merged) { IsNewHolder = isTransfer };
+        var exact = _table.Rows.Select(row => PlanRow(row, screening, defersChanged: true)).ToList();
+        return
+        [
+            .. exact.Select(
+                (planned, index) => planned ?? PlanRow(_table.Rows[index], screening, defersChanged: false)!
+            ),
+        ];
     }
 
-    private ImportProblem? FindEndWarning(PermitEntry entry, PermitTerm? old) =>
-        PermitRequestRules.FindEndWarning(entry.Ends, old?.Ends, _today) is { } text ? new("distant_end", text) : null;
-
-    private bool CoversToday(ImmutableArray<PermitTerm> terms) => terms.Any(term => term.Covers(_today));
+    /// <summary>
+    /// Makes one write of the rows for each permit. Until then, a stored permit's rows count as updated.
+    /// </summary>
+    private PlannedPermit[] PlanPermits(PlannedPermit[] plan, QuestionList questions)
+    {
+        var added = PermitSeries
+            .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.New)])
+            .SelectMany(rows => PermitSeries.PlanNew(rows, _table));
+        var matched = PermitSeries
+            .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.Updated)])
+            .Select(rows => rows.ConvertAll(planned => new MatchedRow(planned, _stored[planned.Number!.Value])));
+        var updated = new PermitUpdates(_table, isExport: _export is not null, _today).Plan([.. matched], questions);
+        var byLine = added.Concat(updated).ToDictionary(planned => planned.Row.Source.Line);
+        return Array.ConvertAll(plan, planned => byLine.GetValueOrDefault(planned.Row.Source.Line, planned));
+    }
 
     /// <summary>Directs a row to the renewal that was issued for it as a separate permit, if there is one.</summary>
     /// <remarks>The office's file has the renewed permit's number, which such a renewal has as its reference.</remarks>
@@ -208,12 +177,18 @@ public sealed class PermitImportPlanner
         return isRenewal ? renewal : request;
     }
 
-    private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
+    /// <param name="defersChanged">Whether to return null for a row that only resembles its permit.</param>
+    private PlannedPermit? PlanRow(SheetRow source, RowScreening screening, bool defersChanged)
     {
         var read = PermitColumns.Read(_table, source, _today);
         var request = ResolveSeparateRenewal(read);
         var entry = request.ToEntry();
-        var known = _matcher.Find(request.Number, entry, permit => IsTakenByAnother(permit, entry));
+        var (known, isExact) = Match(source, request.Number, entry);
+        if (defersChanged && known is not null && !isExact)
+        {
+            return null;
+        }
+
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
         var born = $"{request.BirthDate:O}";
@@ -239,7 +214,7 @@ public sealed class PermitImportPlanner
             var isStillListed = outcome is ImportOutcome.Skipped && known is { IsWithdrawn: false };
             row = row.WarnIfProblem(screening.FindReasonOrStatus(source))
                 .WarnIfProblem(isStillListed ? s_notWithdrawn : null);
-            row = row.WarnIfProblem(known is { IsWithdrawn: true } ? s_staysWithdrawn : null);
+            row = row.WarnIfProblem(known is { IsWithdrawn: true } ? PermitUpdates.StaysWithdrawn : null);
             return new(row with { Outcome = outcome }, number, entry);
         }
 
@@ -248,27 +223,71 @@ public sealed class PermitImportPlanner
             return new(row.RejectIfProblem(problem), number, entry);
         }
 
-        var isLocaleIgnored = entry.Locale is null && _table.GetCell(source, PermitColumns.Locale).Length > 0;
-        var isEmailIgnored = entry.Email is null && _table.GetCell(source, PermitColumns.Email).Length > 0;
-        row = row.WarnIfProblem(screening.FindWarning(source))
-            .WarnIfProblem(isEmailIgnored ? s_emailIgnored : null)
-            .WarnIfProblem(isLocaleIgnored ? s_localeIgnored : null);
+        row = WarnAboutCells(row, entry, screening);
         if (known is not null)
         {
-            return PlanUpdate(row, known, entry, isNewHolder: false);
+            return new(row with { Outcome = ImportOutcome.Updated }, number, entry);
         }
 
         var hasOwnNumber = number is null && _table.GetCell(source, PermitColumns.Number).Length > 0;
-        row = row.WarnIfProblem(FindEndWarning(entry, old: null)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
+        row = row.WarnIfProblem(PermitUpdates.FindEndWarning(entry.GetTerm(), old: null, _today))
+            .WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
 
-    /// <summary>Returns whether an earlier line gives a permit's term values that contradict an entry.</summary>
+    private ImportRow WarnAboutCells(ImportRow row, PermitEntry entry, RowScreening screening)
+    {
+        var isLocaleIgnored = entry.Locale is null && _table.GetCell(row.Source, PermitColumns.Locale).Length > 0;
+        var isEmailIgnored = entry.Email is null && _table.GetCell(row.Source, PermitColumns.Email).Length > 0;
+        return row.WarnIfProblem(screening.FindWarning(row.Source))
+            .WarnIfProblem(isEmailIgnored ? s_emailIgnored : null)
+            .WarnIfProblem(isLocaleIgnored ? s_localeIgnored : null);
+    }
+
+    /// <summary>Finds a row's permit by its current values, or by those it had before staff changed it.</summary>
+    /// <returns>The permit, and whether the row has its number or exactly those values.</returns>
+    private (KnownPermit? Permit, bool IsExact) Match(SheetRow source, long? number, PermitEntry entry)
+    {
+        var current = Find(_matcher, number, entry);
+        if (number is not null || HasValues(current))
+        {
+            return (current, true);
+        }
+
+        var listed = Find(_listedMatcher, number, entry);
+        var isExact = HasValues(listed);
+        return listed is not null && (isExact || current is null)
+            ? (_stored[listed.Number], isExact)
+            : (current, false);
+
+        bool HasValues(KnownPermit? permit) =>
+            permit is not null
+            && permit.Terms.Contains(entry.GetTerm())
+            && permit.Entry.WithValues(entry, PermitValues.ListFields(_table, source, entry)) == permit.Entry;
+    }
+
+    /// <summary>Prefers a permit that no other line has. Without one, the row repeats that line.</summary>
+    private KnownPermit? Find(PermitMatcher matcher, long? number, PermitEntry entry)
+    {
+        var found = matcher.Find(number, entry, permit => IsTakenByAnother(permit, entry));
+        return found is not null && IsClaimed(found) ? matcher.Find(number, entry, IsClaimed) ?? found : found;
+
+        bool IsClaimed(KnownPermit permit) => ListClaims(permit, entry).Any();
+    }
+
+    /// <summary>Returns whether another line gives a permit's term values that contradict an entry.</summary>
     private bool IsTakenByAnother(KnownPermit permit, PermitEntry entry) =>
-        _lines.TryGetValue((permit.Number, null), out var claims)
-        && claims.Exists(claim =>
-            claim.Entry.GetTerm().IsVersionOf(entry.GetTerm()) && !PermitMatcher.MayBeSamePermit(claim.Entry, entry)
-        );
+        ListClaims(permit, entry)
+            .Any(claim =>
+                !PermitMatcher.MayBeSamePermit(claim, entry) || !(permit with { Entry = claim }).IsHeldBy(entry)
+            );
+
+    /// <summary>Returns the values that other lines give to the term of a permit which an entry describes.</summary>
+    private IEnumerable<PermitEntry> ListClaims(KnownPermit permit, PermitEntry entry) =>
+        _lines
+            .GetValueOrDefault((permit.Number, null), [])
+            .Select(claim => claim.Entry)
+            .Where(claim => claim.GetTerm().IsVersionOf(entry.GetTerm()));
 
     private ImportProblem? Validate(SheetRow source, PermitRequest request)
     {
@@ -282,10 +301,13 @@ public sealed class PermitImportPlanner
         return new ImportProblem("invalid", error.Text);
     }
 
+    private static bool WasListedFor(KnownPermit permit, PermitEntry entry) =>
+        permit.FindAsListed() is { } listed && PermitMatcher.HasSameHolder(listed.Entry, entry);
+
     /// <summary>Reserves a permit's term for a line, unless it belongs to another person or an earlier line.</summary>
     private ImportProblem? Claim(int line, long? number, PermitEntry entry, KnownPermit? known)
     {
-        if (known is not null && !PermitMatcher.HasSameHolder(known.Entry, entry))
+        if (known is not null && !PermitMatcher.HasSameHolder(known.Entry, entry) && !WasListedFor(known, entry))
         {
             var text = Translatable(
                 "This number belongs to {name}. For the same holder, write the name that way. "

@@ -2,74 +2,248 @@ using Actors.Importing;
 
 namespace Actors.Permits;
 
-/// <summary>Plans the terms that the rows of an import add or correct.</summary>
+/// <summary>Decides whether the dates of a row correct a term of its permit, or add one.</summary>
 internal static class PermitTermRows
 {
-    /// <param name="known">The stored permit, or null if the file creates it.</param>
-    public static ImmutableArray<ImportChange> ListChanges(KnownPermit? known, PermitTerm term)
+    private const string Correct = "correct";
+    private const string Renew = "renew";
+
+    /// <summary>A later term that shares at most a third of its days looks like an early renewal.</summary>
+    private const int RenewalOverlapDivisor = 3;
+
+    /// <summary>An earlier term that shares at most a tenth of its days looks like the one before.</summary>
+    private const int PredecessorOverlapDivisor = 10;
+
+    private static readonly ImportChoice[] s_choices =
+    [
+        new(Correct, Translatable("A correction: replace the stored term")),
+        new(Renew, Translatable("A renewal: keep the stored term, and add the new days")),
+    ];
+
+    /// <summary>How the dates of a row relate to the stored term that they may correct.</summary>
+    private enum Doubt
     {
-        var replaced = (known?.Terms ?? []).Where(term.IsVersionOf).ToList();
-        if (replaced.Contains(term))
+        /// <summary>They lengthen or shorten one term that an import has set.</summary>
+        Resized,
+        LikelyCorrection,
+        LikelyRenewal,
+    }
+
+    /// <param name="permits">The rows of each permit.</param>
+    public static void Ask(List<List<MatchedRow>> permits, DateOnly today, QuestionList questions)
+    {
+        var doubts = permits.SelectMany(rows => Compare(rows, today)).OrderBy(item => item.Row.Line).ToList();
+        foreach (var group in doubts.GroupBy(item => item.Doubt, item => item.Row).OrderBy(group => group.Key))
+        {
+            var rows = group.ToList();
+            var texts = rows.ConvertAll(row =>
+                (Key: $"{row.Permit.Number}/{row.Term.Starts:O}", row.Line, Text: DescribeDoubt(row))
+            );
+            var text = texts is [var only]
+                ? only.Text
+                : Translatable("Do the new dates of these rows correct a term, or renew the permit?");
+            var answers = questions.AskForEach(CreateQuestion(group.Key, text, rows.Count), texts);
+            foreach (var row in rows.Where((_, index) => answers[index] is Renew))
+            {
+                row.CorrectedTerm = null;
+                row.Action = row.Permit.Terms.Any(row.Term.IsVersionOf) ? TermAction.Extend : TermAction.Put;
+            }
+        }
+    }
+
+    /// <summary>Returns the terms that a row puts among those of its permit.</summary>
+    public static IEnumerable<PermitTerm> ListAdded(MatchedRow row)
+    {
+        var term = row.Term;
+        if (row.Action is TermAction.Put)
+        {
+            yield return term;
+        }
+
+        if (row.Action is not TermAction.Extend)
+        {
+            yield break;
+        }
+
+        var overlapped = row.Permit.Terms.Where(term.Overlaps).ToList();
+        if (term.Starts < overlapped[0].Starts)
+        {
+            yield return term with
+            {
+                Ends = overlapped[0].Starts.AddDays(-1),
+            };
+        }
+
+        if (term.Ends > overlapped[^1].Ends)
+        {
+            yield return term with
+            {
+                Starts = overlapped[^1].Ends.AddDays(1),
+            };
+        }
+    }
+
+    public static IEnumerable<ImportChange> ListChanges(MatchedRow row) =>
+        ListAdded(row).Except(row.Permit.Terms).Select(term => DescribeChange(ListReplaced(row, term), term));
+
+    public static ImportChange DescribeChange(List<PermitTerm> replaced, PermitTerm term)
+    {
+        var label = replaced.Count == 0 ? Translatable("New term") : Translatable("Corrected term");
+        return new(label, Describe(replaced), Describe(term));
+    }
+
+    private static List<PermitTerm> ListReplaced(MatchedRow row, PermitTerm term) =>
+        [.. row.Permit.Terms.Where(stored => stored == row.CorrectedTerm || stored.IsVersionOf(term))];
+
+    /// <summary>Notes the stored term that each row may correct, and returns the rows that need an answer.</summary>
+    private static List<(MatchedRow Row, Doubt Doubt)> Compare(List<MatchedRow> rows, DateOnly today)
+    {
+        var terms = rows[0].Permit.Terms;
+        var changed = rows.FindAll(row => !terms.Contains(row.Term));
+        if (changed.Count == 0)
         {
             return [];
         }
 
-        var label = replaced.Count == 0 ? Translatable("New term") : Translatable("Corrected term");
-        return [new(label, string.Join(", ", replaced.Select(Describe)), Describe(term))];
-    }
-
-    /// <summary>Makes one write of the rows for one permit. The row with the latest term gives the values.</summary>
-    public static PlannedPermit[] Combine(PlannedPermit[] plan, IReadOnlyList<KnownPermit> stored)
-    {
-        var byNumber = stored.ToDictionary(permit => permit.Number);
-        var byLine = plan.ToDictionary(GetLine);
-        foreach (var rows in GroupByPermit(plan).Where(rows => rows.Count > 1))
+        // A term that the file lists too is right as it is.
+        Pair(changed, [.. terms.Except(rows.Select(row => row.Term))], today);
+        var doubts = new List<(MatchedRow Row, Doubt Doubt)>();
+        foreach (var row in changed)
         {
-            var latest = rows[^1];
-            var known = byNumber.GetValueOrDefault(latest.Number.GetValueOrDefault());
-            var outcome = latest.Row.Outcome;
-            foreach (var earlier in rows.SkipLast(1))
+            if (Classify(row, today) is { } doubt)
             {
-                var changes = ListChanges(known, earlier.Entry.GetTerm());
-                var row = earlier.Row with
-                {
-                    Outcome = changes.IsEmpty ? ImportOutcome.Unchanged : ImportOutcome.Updated,
-                    Changes = changes,
-                };
-                byLine[GetLine(earlier)] = earlier with { Row = row, SavedWithLine = GetLine(latest) };
-                outcome = outcome is ImportOutcome.Unchanged ? row.Outcome : outcome;
+                doubts.Add((row, doubt));
             }
-
-            byLine[GetLine(latest)] = latest with
-            {
-                Row = latest.Row with { Outcome = outcome },
-                OtherTerms = [.. rows.SkipLast(1).Select(earlier => earlier.Entry.GetTerm())],
-            };
         }
 
-        return Array.ConvertAll(plan, planned => byLine[GetLine(planned)]);
+        return doubts;
     }
 
-    private static IEnumerable<List<PlannedPermit>> GroupByPermit(PlannedPermit[] plan)
+    /// <summary>Gives each stored term to the row that shares most of its days, or else to an earlier one.</summary>
+    private static void Pair(List<MatchedRow> rows, List<PermitTerm> unlisted, DateOnly today)
     {
-        var accepted = plan.Where(planned =>
-                planned.Row.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Unchanged
-            )
+        var pairs = rows.SelectMany(row => unlisted.Where(row.Term.Overlaps), (row, term) => (Row: row, Term: term))
+            .OrderByDescending(pair => CountCommonDays(pair.Row.Term, pair.Term))
             .ToList();
-        var numbered = accepted
-            .Where(planned => planned.Number is not null)
-            .GroupBy(planned => planned.Number, (_, rows) => rows.OrderBy(planned => planned.Entry.Starts).ToList());
-        var unnumbered = accepted
-            .Where(planned => planned.Number is null)
-            .ToDictionary(planned => new KnownPermit(Number: 0, planned.Entry, IsWithdrawn: false)
+        foreach (var (row, term) in pairs)
+        {
+            if (row.CorrectedTerm is null && unlisted.Remove(term))
             {
-                NewOnLine = GetLine(planned),
-            });
-        var allSeries = RenewalMatcher.FindSeries(unnumbered.Keys);
-        return numbered.Concat(allSeries.Select(series => series.ConvertAll(permit => unnumbered[permit])));
+                row.CorrectedTerm = term;
+            }
+        }
+
+        // Dates that have passed come from an old file, and only complete the permit's past.
+        foreach (var row in rows.Where(row => row.CorrectedTerm is null && row.Term.Ends >= today).Reverse())
+        {
+            if (unlisted.Find(term => term.Starts > row.Term.Ends) is { } next)
+            {
+                unlisted.Remove(next);
+                row.CorrectedTerm = next;
+            }
+        }
     }
 
-    private static int GetLine(PlannedPermit planned) => planned.Row.Source.Line;
+    /// <summary>Returns null if the dates add a term, or if <see cref="PermitStaffEdits"/> decides.</summary>
+    private static Doubt? Classify(MatchedRow row, DateOnly today)
+    {
+        var terms = row.Permit.Terms;
+        var listed = row.Permit.Baseline?.Terms ?? [];
+        var isCorrection = row.CorrectedTerm is { } paired && LooksLikeCorrection(row.Term, paired, today);
+        if (listed.Contains(row.Term))
+        {
+            // An earlier answer has split these dates into a term and its renewal.
+            if (terms.HaveDaysOf(row.Term))
+            {
+                row.Action = TermAction.Keep;
+                row.CorrectedTerm = null;
+                return null;
+            }
 
-    private static string Describe(PermitTerm term) => $"{term.Starts:O} – {term.Ends:O}";
+            row.CorrectedTerm = isCorrection && row.Term.Overlaps(row.CorrectedTerm!) ? row.CorrectedTerm : null;
+            AddDifference(row, DifferenceOrigin.Here);
+            return null;
+        }
+
+        if (row.CorrectedTerm is not { } stored)
+        {
+            return null;
+        }
+
+        if (!isCorrection)
+        {
+            return Doubt.LikelyRenewal;
+        }
+
+        if (listed.Contains(stored))
+        {
+            return terms.Count(row.Term.IsVersionOf) == 1 ? Doubt.Resized : Doubt.LikelyCorrection;
+        }
+
+        if (listed.Any(term => term.Overlaps(stored) && !terms.HaveDaysOf(term)))
+        {
+            AddDifference(row, DifferenceOrigin.Both);
+            return null;
+        }
+
+        return Doubt.LikelyCorrection;
+    }
+
+    private static bool LooksLikeCorrection(PermitTerm term, PermitTerm stored, DateOnly today)
+    {
+        if (!term.Overlaps(stored))
+        {
+            return term.Ends.AddDays(1) < stored.Starts;
+        }
+
+        var common = CountCommonDays(term, stored);
+        var shorter = Math.Min(CountCommonDays(term, term), CountCommonDays(stored, stored));
+        return term.Starts > stored.Starts
+            ? stored.Starts > today || common * RenewalOverlapDivisor > shorter
+            : common * PredecessorOverlapDivisor > shorter;
+    }
+
+    private static int CountCommonDays(PermitTerm one, PermitTerm other) =>
+        Math.Min(one.Ends.DayNumber, other.Ends.DayNumber) - Math.Max(one.Starts.DayNumber, other.Starts.DayNumber) + 1;
+
+    private static void AddDifference(MatchedRow row, DifferenceOrigin origin)
+    {
+        var change = new ImportChange(
+            Translatable("Dates of the term"),
+            Describe(ListReplaced(row, row.Term)),
+            Describe(row.Term)
+        );
+        row.Differences = row.Differences.Add(new(Field: null, origin, change));
+    }
+
+    private static ImportQuestion CreateQuestion(Doubt doubt, LocalizableText text, int count) =>
+        doubt switch
+        {
+            Doubt.Resized => new("term-resized", Translatable("Longer or shorter terms"), text, count, s_choices)
+            {
+                Answer = Correct,
+                Suggestion = Correct,
+            },
+            Doubt.LikelyCorrection => new("term-changed", Translatable("Changed dates"), text, count, s_choices)
+            {
+                Suggestion = Correct,
+            },
+            _ => new("term-added", Translatable("Dates that look like another term"), text, count, s_choices)
+            {
+                Suggestion = Renew,
+            },
+        };
+
+    private static LocalizableText DescribeDoubt(MatchedRow row) =>
+        Translatable(
+            "{name} has the term {stored} here, and {imported} in the file. Is that a correction or a renewal?",
+            row.Planned.Row.Name,
+            Describe(ListReplaced(row, row.Term)),
+            Describe(row.Term)
+        );
+
+    private static string Describe(List<PermitTerm> terms) => string.Join(", ", terms.Select(Describe));
+
+    public static string Describe(PermitTerm term) =>
+        $"{term.Starts:O} – {PermitTerm.HideNoEnd(term.Ends):O}".TrimEnd();
 }

@@ -9,6 +9,17 @@ public sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entr
     /// <summary>The terms of the other rows for this permit, which are saved with this row.</summary>
     public ImmutableArray<PermitTerm> OtherTerms { get; init; } = [];
 
+    /// <inheritdoc cref="EnterPermit.ReplacedTerms"/>
+    public ImmutableArray<PermitTerm> ReplacedTerms { get; init; } = [];
+
+    /// <summary>
+    /// The baseline to store. For an unchanged permit, it is null unless the file says something new.
+    /// </summary>
+    public PermitBaseline? Baseline { get; init; }
+
+    /// <summary>Whether the user has said that the row corrects this permit.</summary>
+    public bool IsConfirmed { get; init; }
+
     /// <summary>Whether the row gives a stored permit to another person.</summary>
     public bool IsNewHolder { get; init; }
 

@@ -49,6 +49,7 @@ internal static class DossierExport
             .. DescribeDetails(dossier.Details, details),
         ];
         var replaced = stored.Imports.Select(step => step.Replaced).OfType<PermitEntry>();
+        var overridden = PermitBaselines.ListOverridden(stored.Record, stored.Baseline, stored.Imports);
         var terms = dossier.EarlierTerms.IsEmpty ? [] : dossier.ListTerms();
         return
         [
@@ -69,6 +70,11 @@ internal static class DossierExport
                 "replaced",
                 Translatable("Values that an import replaced"),
                 [.. replaced.Select(entry => DescribeEntry(entry, details, kinds))]
+            ),
+            new(
+                "imported",
+                Translatable("Values of an imported file that staff have changed"),
+                [.. overridden.Select(entry => DescribeEntry(entry, details))]
             ),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];

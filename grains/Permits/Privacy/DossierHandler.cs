@@ -110,7 +110,7 @@ internal sealed class DossierHandler(
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
         dossiers.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
 
-    /// <remarks>The values that imports replaced match too, because they are kept for an undo.</remarks>
+    /// <remarks>The values that imports replaced or read match too, because they are kept.</remarks>
     private static bool IsMatch(DossierStore.Document stored, string text, PersonMatch match)
     {
         var dossier = stored.Case;
@@ -146,7 +146,10 @@ internal sealed class DossierHandler(
             .Select(item => item.Value);
 
     private static IEnumerable<PermitEntry> ListReplaced(DossierStore.Document stored) =>
-        (stored.Imports ?? []).Select(step => step.Replaced).OfType<PermitEntry>();
+        (stored.Imports ?? [])
+            .Select(step => step.Replaced)
+            .OfType<PermitEntry>()
+            .Concat(PermitBaselines.ListOverridden(stored.Case, stored.Baseline, stored.Imports ?? []));
 
     private static string GetName(Dossier dossier) => $"{dossier.FirstName} {dossier.LastName}".Trim();
 
@@ -235,13 +238,16 @@ internal sealed class DossierHandler(
     /// </summary>
     private async Task EraseRenewalKeysAsync(string key, CancellationToken cancellationToken)
     {
-        if (!ManualPermits.IsKey(key) || await dossiers.ReadAsync(key, cancellationToken) is not { Record: var record })
+        if (!ManualPermits.IsKey(key) || await dossiers.ReadAsync(key, cancellationToken) is not { } stored)
         {
             return;
         }
 
+        // After a correction, the file's values lead to another number than the permit's.
+        var record = stored.Record;
+        var mayBeCorrected = stored.Baseline is not null && record.Number >= PermitNumbers.FirstNumber;
         var others = record.Merged.Select(merged => merged.Number).ToList();
-        if (!record.EarlierTerms.IsEmpty)
+        if (mayBeCorrected || !record.EarlierTerms.IsEmpty)
         {
             foreach (var entry in record.ListTerms().Select(ManualPermits.ToEntry(record).WithTerm))
             {

@@ -77,6 +77,10 @@ public static class PermitTerms
         return [.. periods];
     }
 
+    /// <summary>Returns whether one term, or several without a gap, have exactly the days of a period.</summary>
+    internal static bool HaveDaysOf(this IEnumerable<PermitTerm> terms, PermitTerm period) =>
+        JoinAdjacent([.. terms.Where(period.Contains)]).Contains(period);
+
     /// <summary>Returns the parts of the terms that other terms cover too.</summary>
     internal static ImmutableArray<PermitTerm> Clip(
         this ImmutableArray<PermitTerm> terms,
@@ -102,7 +106,7 @@ public static class PermitTerms
     {
         var term = command.Entry.GetTerm();
         var kept = command.CorrectedTerm is { } old && !terms.Any(term.IsVersionOf) ? terms.Remove(old) : terms;
-        return command.OtherTerms.Add(term).Aggregate(kept, Put);
+        return command.OtherTerms.Add(term).Aggregate(kept.RemoveAll(command.ReplacedTerms.Contains), Put);
     }
 
     internal static Dossier WithTerms(this Dossier dossier, ImmutableArray<PermitTerm> terms) =>

@@ -14,6 +14,9 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
     /// <inheritdoc cref="Dossier.NeedsCheckCode"/>
     public bool NeedsCheckCode { get; init; }
 
+    /// <summary>What the imports last read for the permit, or null.</summary>
+    public PermitBaseline? Baseline { get; init; }
+
     public ImmutableArray<PermitTerm> Terms => EarlierTerms.Add(Entry.GetTerm());
 
     public static KnownPermit From(RegisteredPermit permit) =>
@@ -29,7 +32,19 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
             EarlierTerms = permit.Record.EarlierTerms,
             Merged = permit.Record.Merged,
             NeedsCheckCode = permit.Record.NeedsCheckCode,
+            Baseline = permit.Baseline,
         };
+
+    /// <summary>Returns the permit as the imports last read it, or null unless staff have changed it since.</summary>
+    public KnownPermit? FindAsListed() =>
+        Baseline is { Terms: [.. var earlier, var last] } baseline
+        && (!baseline.Differing.IsEmpty || baseline.Terms.Except(Terms).Any())
+            ? this with
+            {
+                Entry = baseline.GetListed(Entry).WithTerm(last),
+                EarlierTerms = earlier,
+            }
+            : null;
 
     public bool MayBeBornOn(DateOnly? day) => Entry.BirthDate is null || day is null || Entry.BirthDate == day;
 

@@ -8,6 +8,12 @@ internal sealed record PermitImportStep(Guid ImportId, DateTimeOffset At, Permit
     /// <summary>The terms that the permit had before that of <see cref="Replaced"/>.</summary>
     public ImmutableArray<PermitTerm> EarlierTerms { get; init; } = [];
 
+    /// <summary>The baseline that belongs to <see cref="Replaced"/>, or null. A renewal changes no baseline.</summary>
+    public PermitBaseline? Baseline { get; init; }
+
+    /// <summary>Whether the import gave the permit its check code, by clearing the date of birth.</summary>
+    public bool AddedCheckCode { get; init; }
+
     /// <summary>Whether staff renewed permits from the list, which is undone like an import.</summary>
     public bool IsRenewal { get; init; }
 

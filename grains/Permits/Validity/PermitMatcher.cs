@@ -45,7 +45,7 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         && HaveCompatibleDetails(one, other)
         && AreCompatible(one.Reference, other.Reference);
 
-    /// <param name="isTaken">Excludes permits from the match by holder, which is the least certain one.</param>
+    /// <param name="isTaken">Excludes permits from the matches by reference and by holder.</param>
     public KnownPermit? Find(long? number, PermitEntry entry, Func<KnownPermit, bool>? isTaken = null)
     {
         if (number is { } given)
@@ -56,13 +56,14 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         return _byValues[entry].FirstOrDefault()
             ?? ListWithReference(entry)
                 .Where(permit => permit.HasSameTerm(entry) && PermitKinds.AreCompatible(permit.Entry, entry))
-                .Where(permit => permit.Entry.Kind == entry.Kind || isTaken?.Invoke(permit) != true)
-                .OrderBy(permit => (!permit.Has(entry), !HasStart(permit, entry)))
+                .Where(permit => isTaken?.Invoke(permit) != true)
+                .OrderBy(permit => (!permit.Has(entry), !HasStart(permit, entry), CountDifferences(permit, entry)))
                 .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
             ?? ListWithHolder(entry)
-                .FirstOrDefault(permit =>
+                .Where(permit =>
                     HasStart(permit, entry) && MayBeSamePermit(permit.Entry, entry) && isTaken?.Invoke(permit) != true
                 )
+                .MinBy(permit => CountDifferences(permit, entry))
             ?? FindForAnotherTerm(entry);
     }
 
@@ -80,6 +81,13 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         return candidates.Find(permit => permit.EarlierTerms.Contains(entry.GetTerm()) && permit.IsHeldBy(entry))
             ?? RenewalMatcher.FindRenewed(candidates, entry);
     }
+
+    /// <summary>Counts the entry's values that the permit lacks, and then those that only the permit has.</summary>
+    private static (int, int) CountDifferences(KnownPermit permit, PermitEntry entry) =>
+        (
+            entry.ListFilled().Count(name => permit.Entry.GetValue(name) != entry.GetValue(name)),
+            permit.Entry.ListFilled().Count(name => entry.GetValue(name).Length == 0)
+        );
 
     private static bool HasStart(KnownPermit permit, PermitEntry entry) =>
         permit.Terms.Any(term => term.Starts == entry.Starts);

@@ -9,7 +9,7 @@ namespace Actors.Permits;
 /// </remarks>
 public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
 {
-    private const long FirstNumber = 100_000_000_000;
+    internal const long FirstNumber = 100_000_000_000;
     private const ulong NumberCount = 900_000_000_000;
 
     private byte[]? _key;

@@ -335,7 +335,7 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
             : null;
 
     private static RegisteredPermit ToPermit(DossierStore.Document document) =>
-        new(document.Case, document.WithdrawnAt, document.Certificate);
+        new(document.Case, document.WithdrawnAt, document.Certificate) { Baseline = document.Baseline };
 
     private IAsyncEnumerable<DossierStore.Document> ReadManualDocumentsAsync(CancellationToken cancellationToken) =>
         KeysetPaging

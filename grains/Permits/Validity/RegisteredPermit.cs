@@ -3,6 +3,9 @@ namespace Actors.Permits;
 /// <summary>A permit as staff see it, with its holder's full name.</summary>
 public sealed record RegisteredPermit(Dossier Record, DateTimeOffset? WithdrawnAt, DossierCertificate? Certificate)
 {
+    /// <summary>What the imports last read for the permit, or null.</summary>
+    public PermitBaseline? Baseline { get; init; }
+
     public long Number => Record.Number.GetValueOrDefault();
 
     public PermitStatus GetStatus(DateOnly today)

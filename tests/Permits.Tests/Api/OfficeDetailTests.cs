@@ -103,7 +103,7 @@ public sealed class OfficeDetailTests(PermitApi api)
     {
         await ImportAsync($"{Header},Plate\n,Tregear,{Dates},QX44 ONE", "keep=6");
 
-        var result = await ImportAsync($"{Header},Plate\n,Tregear,{Dates},QX55 TWO");
+        var result = await ImportAsync($"{Header},Plate\n,Tregear,{Dates},QX55 TWO", "suggestions=true");
 
         Assert.Equal("""{"new":1}""", result["counts"]!.ToJsonString());
     }

@@ -382,14 +382,14 @@ public sealed class PermitRegisterTests(PermitApi api)
     }
 
     [Fact]
-    public async Task Previews_WarnOfAnOverlap_AndCanBackdateALateRenewal()
+    public async Task Previews_AskAboutAnOverlap_AndCanBackdateALateRenewal()
     {
         await ImportAsync(Header + "720115,Usher,,2020-01-01,2020-12-31");
 
         var shifted = await ImportAsync(Header + "720115,Usher,,2020-02-01,2021-01-31", "&preview=true");
         var late = await SendAsync("/api/permits/renew/preview", """{"ids":["manual_720115"],"isBackdated":true}""");
 
-        Assert.Equal("term_overlaps", (string?)shifted["warnings"]![0]!["code"]);
+        Assert.Equal("term-changed", (string?)shifted["questions"]![0]!["id"]);
         Assert.Equal("2021-12-31", (string?)late["permits"]![0]!["term"]!["ends"]);
     }
 

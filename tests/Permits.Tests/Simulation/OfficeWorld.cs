@@ -107,7 +107,7 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
         Expect(() =>
             Invariant.Holds(
                 "views: an acknowledged term is listed",
-                Permits.Exists(permit => GetApplicant(permit) == applicant && GetTerms(permit).Contains(term)),
+                Permits.Exists(permit => GetApplicant(permit) == applicant && GetTerms(permit).HaveDaysOf(term)),
                 $"{applicant} lacks {term}"
             )
         );

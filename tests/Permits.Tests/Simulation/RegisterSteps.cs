@@ -51,11 +51,9 @@ internal sealed record Import(Applicant Applicant, Term Term, Variation Variatio
         Applicant[] applicants = WithOthers ? [Applicant.Ada, Applicant.Bob] : [Applicant];
         var rows = applicants.Select(applicant => PermitForm.Create(applicant, term, Variation).ToRow());
         var file = string.Join('\n', rows.Prepend(PermitForm.Header));
-        var preview = await world.Staff.PostAsync(
-            "/api/permits/import?suggestions=true&preview=true",
-            new StringContent(file)
-        );
-        var reply = await world.Staff.PostAsync("/api/permits/import?suggestions=true", new StringContent(file));
+        const string Route = "/api/permits/import?suggestions=true&answers=edits:file,conflicts:file";
+        var preview = await world.Staff.PostAsync($"{Route}&preview=true", new StringContent(file));
+        var reply = await world.Staff.PostAsync(Route, new StringContent(file));
         if (!reply.IsSuccess)
         {
             return reply.Outcome;

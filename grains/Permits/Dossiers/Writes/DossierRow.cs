@@ -105,6 +105,7 @@ internal static class DossierRow
     private static DossierStore.Document ToDocument(StoredDossier stored) =>
         new(stored.Record, stored.Certificate, stored.WithdrawnAt, stored.Imports.IsEmpty ? null : [.. stored.Imports])
         {
+            Baseline = stored.Baseline,
             FormerImports = stored.FormerImports,
             MergedCertificates = stored.MergedCertificates,
             RevokedCertificates = stored.RevokedCertificates.IsEmpty ? null : [.. stored.RevokedCertificates],

@@ -98,17 +98,18 @@ public static class HolderChangeRules
         return Array.Exists(SplitIntoWords(one), word => IsFoundIn(word, words));
     }
 
-    internal static string[] SplitIntoWords(string name) =>
+    public static string[] SplitIntoWords(string name) =>
         [.. name.Split([' ', ',', '-'], StringSplitOptions.RemoveEmptyEntries).Select(NameKey.From)];
 
-    private static bool AreAllFoundIn(string[] words, string[] name) =>
+    /// <summary>Returns whether a name has all the words, allowing for a typo in each.</summary>
+    public static bool AreAllFoundIn(string[] words, string[] name) =>
         Array.TrueForAll(words, word => IsFoundIn(word, name));
 
     private static bool IsFoundIn(string word, string[] name) =>
         Array.Exists(name, other => word == other || DifferByOneTypo(word, other));
 
     /// <summary>Returns whether one letter was added, removed, changed or swapped with its neighbour.</summary>
-    internal static bool DifferByOneTypo(string one, string other)
+    public static bool DifferByOneTypo(string one, string other)
     {
         if (Math.Max(one.Length, other.Length) < MinLengthWithTypo)
         {
