@@ -61,6 +61,10 @@ internal static class PermitAudit
         "permits.reinstate_permit",
         Translatable("Reinstated a permit")
     );
+    public static readonly AuditAction StartPermitImport = new(
+        "permits.start_permit_import",
+        Translatable("Started an import of permits")
+    );
     public static readonly AuditAction ImportPermits = new("permits.import_permits", Translatable("Imported permits"));
     public static readonly AuditAction UndoPermitImport = new(
         "permits.undo_permit_import",

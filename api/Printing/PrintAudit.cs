@@ -32,6 +32,10 @@ internal static class PrintAudit
         Translatable("Previewed an import"),
         consoleName: "Preview"
     );
+    public static readonly AuditAction StartMemberImport = new(
+        "print.start_member_import",
+        Translatable("Started an import of members")
+    );
     public static readonly AuditAction ImportMembers = new(
         "print.import_members",
         Translatable("Imported members"),

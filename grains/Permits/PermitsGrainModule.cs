@@ -100,6 +100,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<PermitNumbers>()
             .AddSingleton(PermitNumbers.KeySetting)
             .AddSingleton<RetiredPermits>()
+            .AddSingleton<UnfinishedPermitImports>()
             .AddSingleton<ReportStore>()
             .AddSingleton<IMailFailureRecorder, FailedHolderMails>()
             .AddSingleton<FailedPermitMails>()

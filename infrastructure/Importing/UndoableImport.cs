@@ -10,4 +10,8 @@ public sealed record UndoableImport(Guid Id, DateTimeOffset ImportedAt, long Cou
     /// <summary>Whether staff renewed the records without a file. The console then calls it a renewal.</summary>
     [JsonIgnore]
     public bool IsRenewal { get; init; }
+
+    /// <summary>Whether the import is still running, or was interrupted.</summary>
+    [JsonIgnore]
+    public bool IsUnfinished { get; init; }
 }

@@ -56,7 +56,13 @@ internal static class PermitImportEndpoints
     {
         var undoable = await imports.ListImportsAsync(caller, cancellationToken);
         return undoable
-            .Select(import => new PermitImportSummary(import.Id, import.ImportedAt, import.Count, import.KeptCount))
+            .Select(import => new PermitImportSummary(
+                import.Id,
+                import.ImportedAt,
+                import.Count,
+                import.KeptCount,
+                Finished: !import.IsUnfinished
+            ))
             .ToList()
             .Page(query);
     }
@@ -78,4 +84,11 @@ internal sealed record UndonePermitImport(int Count);
 /// <summary>An import of permits that can be undone.</summary>
 /// <param name="Count">The number of permits whose current values come from the import.</param>
 /// <param name="KeptCount">The number of its other permits. They have changed since, so an undo leaves them.</param>
-internal sealed record PermitImportSummary(Guid Id, DateTimeOffset ImportedAt, long Count, long KeptCount);
+/// <param name="Finished">False while it runs, and after an interruption. Sending the same file again continues it.</param>
+internal sealed record PermitImportSummary(
+    Guid Id,
+    DateTimeOffset ImportedAt,
+    long Count,
+    long KeptCount,
+    bool Finished
+);

@@ -12,6 +12,7 @@ internal sealed class PermitImportService(
     WorkCalendar calendar,
     OfficeDetailStore officeDetails,
     ImportMemory memory,
+    UnfinishedPermitImports unfinished,
     BulkWriteSize writeSize,
     StaffActions actions,
     TimeProvider time
@@ -61,6 +62,7 @@ internal sealed class PermitImportService(
                     CancellationToken.None
                 );
 
+                await actions.RecordStartAsync(caller, PermitAudit.StartPermitImport, table.Rows.Count, about: "");
                 ActorContext.SetOperation(ParentOperation.Import);
                 return await BulkInterruptions.ExplainAsync(() =>
                     BulkWrite.RunAsync(
@@ -114,6 +116,7 @@ internal sealed class PermitImportService(
                     await grain.StartAsync(keys.Length);
                 }
 
+                await unfinished.EndAsync(id, CancellationToken.None);
                 await memory.ForgetAsync(Target, id);
                 return count;
             }
@@ -148,20 +151,24 @@ internal sealed class PermitImportService(
 
     private async Task<ImportResult> SaveAsync(BulkWrite bulk, ImportTable table, PermitImportPlan plan)
     {
-        var id = Guid.NewGuid();
-        var size = plan.Permits.Count(IsWrite);
+        var (id, size, isResumed) = await unfinished.BeginAsync(
+            table.Rows.Count,
+            plan.Permits.Count(IsWrite),
+            CancellationToken.None
+        );
         var saved = await bulk.CallEachAsync(plan.Permits, permit => SaveAsync(permit, id, size));
         var byLine = saved.ToDictionary(row => row.Source.Line);
         var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
         await RememberUnchangedAsync(bulk, plan);
 
         // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
-        var isRepeat = !rows.Exists(IsChange);
+        var isRepeat = !isResumed && !rows.Exists(IsChange);
         if (!isRepeat)
         {
             await ConfirmUnchangedAsync(bulk, plan, id);
         }
 
+        await unfinished.EndAsync(id, CancellationToken.None);
         return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
     }
 

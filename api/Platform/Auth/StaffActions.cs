@@ -70,6 +70,18 @@ public sealed class StaffActions(AuditTrail audit, PollCache cache)
     }
 
     /// <summary>
+    /// Audits the start of an authorized import that takes several batches. Its own event comes at its end, and so would
+    /// be missing if the process were killed.
+    /// </summary>
+    public async Task RecordStartAsync(Caller caller, AuditAction action, int rowCount, AuditDetails about)
+    {
+        if (rowCount > BulkWriteSize.Small)
+        {
+            await audit.AddActionAsync(caller, action, isAuthorized: true, StatusCodes.Status200OK, about);
+        }
+    }
+
+    /// <summary>
     /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API
     /// clients are not audited. Calls from the console and calls without the scope are.
     /// </summary>

@@ -38,6 +38,8 @@ internal sealed class MemberImportService(
         var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(CancellationToken.None), Today);
         plan.Questions.ThrowIfOpen();
 
+        await actions.RecordStartAsync(caller, PrintAudit.StartMemberImport, table.Rows.Count, about: "");
+
         // New groups, changed limits and removals have audit events of their own, which share the import's outcome.
         var listed = plan.ListedIds.Count + plan.Changes.Count(change => change.Old is null);
         var limited = plan.Changes.Count(change => change.ChangesLimit);
@@ -142,7 +144,7 @@ internal sealed class MemberImportService(
     /// <returns>The ID with which the import can be undone, or null if it changed nothing.</returns>
     private async Task<Guid?> SaveAsync(MemberImportPlan plan, IProgress<int>? progress)
     {
-        var id = Guid.NewGuid();
+        var id = await imports.FindInterruptedAsync(plan, CancellationToken.None) ?? Guid.NewGuid();
         if (
             await BulkInterruptions.ExplainAsync(() =>
                 imports.SaveAsync(id, plan, ReportAsRows, CancellationToken.None)

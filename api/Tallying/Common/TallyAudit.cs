@@ -164,6 +164,10 @@ internal static class TallyAudit
         Translatable("Previewed an import"),
         consoleName: "Preview"
     );
+    public static readonly AuditAction StartPeopleImport = new(
+        "tally.start_people_import",
+        Translatable("Started an import of attendees")
+    );
     public static readonly AuditAction ImportPeople = new("tally.import_people", Translatable("Imported attendees"));
     public static readonly AuditAction SaveCertificate = new("tally.save_certificate", Translatable("Saved a ticket"));
     public static readonly AuditAction ChangeTicket = new("tally.change_ticket", Translatable("Changed a ticket"));

@@ -94,6 +94,15 @@ CREATE TABLE permit_merged (
 
 CREATE INDEX permit_merged_key ON permit_merged (key);
 
+-- The imports that are running or were interrupted. id: as in permit_case.import_id.
+-- row_count: the rows of the file. size: the permits that the import set out to create or change.
+CREATE TABLE permit_unfinished_import (
+  id         $key$   NOT NULL PRIMARY KEY,
+  started_at bigint  NOT NULL,
+  row_count  integer NOT NULL,
+  size       integer NOT NULL
+);
+
 -- The dossiers that were deleted at the end of their retention period. fingerprint: a hash of the dossier's key.
 CREATE TABLE permit_expired (
   fingerprint $key$  NOT NULL PRIMARY KEY,

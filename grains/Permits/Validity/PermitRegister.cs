@@ -233,7 +233,9 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
     public ValueTask<ImmutableArray<UndoableImport>> ListImportsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
-            SELECT i.import_id, i.started_at, i.amount, c.record FROM (
+            SELECT i.import_id, i.started_at, i.amount, c.record,
+              EXISTS (SELECT 1 FROM permit_unfinished_import u WHERE u.id = i.import_id) AS is_unfinished
+            FROM (
               SELECT import_id, min(imported_at) AS started_at, count(*) AS amount, min(key) AS first_key
               FROM permit_case WHERE import_id IS NOT NULL AND imported_at IS NOT NULL
               GROUP BY import_id ORDER BY started_at DESC, import_id LIMIT @PageSize) AS i
@@ -357,15 +359,24 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
 
     private sealed record RecordRow(string Key, byte[] Record);
 
-    private sealed record ImportCountRow(string ImportId, DateTimeOffset StartedAt, long Amount, byte[] Record)
+    private sealed record ImportCountRow(
+        string ImportId,
+        DateTimeOffset StartedAt,
+        long Amount,
+        byte[] Record,
+        bool IsUnfinished
+    )
     {
         public UndoableImport ToSummary()
         {
             var step = DossierCodec.DecodeOrNull<DossierStore.Document>(Record)?.Imports?[^1];
-            var size = step?.Size ?? 0;
+
+            // The permits that an unfinished import lacks may never have existed, so they do not count as kept.
+            var size = IsUnfinished ? 0 : step?.Size ?? 0;
             return new(Guid.Parse(ImportId), StartedAt, Amount, Math.Max(size - Amount, 0))
             {
                 IsRenewal = step is { IsRenewal: true },
+                IsUnfinished = IsUnfinished,
             };
         }
     }

@@ -56,6 +56,30 @@ public sealed class MemberImportStore(
             SaveAsync(bulk, id, plan, cancellationToken)
         );
 
+    /// <summary>Returns the latest import if it was interrupted and a plan is exactly its rest, or else null.</summary>
+    /// <remarks>A plan that is saved under that ID continues the import, so that one undo covers the whole file.</remarks>
+    public ValueTask<Guid?> FindInterruptedAsync(MemberImportPlan plan, CancellationToken cancellationToken) =>
+        tables.FindAsync<Guid?>(
+            $"""
+            SELECT i.id FROM print_import i
+            WHERE i.place = (SELECT max(place) FROM print_import) AND i.remaining > 0 AND i.remaining = @total
+              AND (SELECT count(*) FROM print_import_change WHERE import_id = i.id AND new_surname IS NOT NULL) <= @listed
+              AND NOT EXISTS (
+                SELECT 1 FROM print_import_change c
+                WHERE c.import_id = i.id AND c.member IN (SELECT item.member FROM {tables.JsonRowsSql(
+                "@rows",
+                "member bigint"
+            )}))
+            """,
+            new
+            {
+                total = plan.Changes.Count,
+                listed = plan.ListedIds.Count,
+                rows = ColumnTypes.ToJson(plan.Changes.Select(change => new { change.Member })),
+            },
+            cancellationToken
+        );
+
     /// <summary>Returns the latest import, unless it has finished or was undone.</summary>
     public ValueTask<UnfinishedMemberImport?> FindUnfinishedAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<UnfinishedMemberImport>(
@@ -71,7 +95,8 @@ public sealed class MemberImportStore(
     public ValueTask<ImmutableArray<UndoableImport>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<UndoableImport>(
             $"""
-            SELECT id, started_at AS imported_at, total AS count, saved - total AS kept_count, FALSE AS is_renewal
+            SELECT id, started_at AS imported_at, total AS count, saved - total AS kept_count, FALSE AS is_renewal,
+              remaining > 0 AS is_unfinished
             FROM print_import JOIN (
               SELECT import_id, CAST(sum(amount) AS bigint) AS total
               FROM ({MemberImportSql.SelectUndoableUnits("TRUE")}) AS units GROUP BY import_id
@@ -170,8 +195,14 @@ public sealed class MemberImportStore(
     )
     {
         var total = plan.Changes.Count;
-        await tables.WriteAsync(
-            "INSERT INTO print_import (id, started_at, saved, remaining) VALUES (@id, @now, 0, @total)",
+
+        // The units of a continued import follow those that it has saved.
+        var firstUnits = await tables.WriteAsync<int>(
+            """
+            INSERT INTO print_import (id, started_at, saved, remaining) VALUES (@id, @now, 0, @total)
+            ON CONFLICT (id) DO NOTHING;
+            SELECT coalesce(max(unit) + 1, 0) FROM print_import_change WHERE import_id = @id
+            """,
             new
             {
                 id,
@@ -183,7 +214,13 @@ public sealed class MemberImportStore(
         await MarkAsActiveAsync(plan.ListedIds, cancellationToken);
 
         var groupIds = await groups.SaveImportedAsync(id, plan.Groups, cancellationToken);
-        var changes = plan.Changes.Select(change => change with { NewTerms = change.NewTerms.WithGroupIds(groupIds) });
+        var changes = plan.Changes.Select(change =>
+            change with
+            {
+                Unit = firstUnits[0] + change.Unit,
+                NewTerms = change.NewTerms.WithGroupIds(groupIds),
+            }
+        );
 
         foreach (var batch in MemberChangeUnits.Batch(changes, bulk.BatchSize))
         {

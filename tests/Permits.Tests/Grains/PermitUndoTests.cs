@@ -102,7 +102,7 @@ public sealed class PermitUndoTests
     }
 
     [Fact]
-    public async Task Import_OutageInTheMiddleOfABatch_SaysHowFarItGotAndIsResumed()
+    public async Task Import_OutageInTheMiddleOfABatch_SaysHowFarItGotAndIsContinuedAsOneImport()
     {
         var outage = new DossierOutage();
         await using var api = new PermitApi
@@ -114,6 +114,7 @@ public sealed class PermitUndoTests
         var sheet = CreateSheet(count: 250, year: 2090);
 
         var problem = await ImportAsync(api, sheet);
+        var interrupted = await GetOnlyImportAsync();
         outage.Dossier = null;
         var resumed = await ImportAsync(api, sheet);
 
@@ -122,6 +123,17 @@ public sealed class PermitUndoTests
             ((int?)problem["status"], (int?)problem["processedRows"], (int?)problem["rowCount"])
         );
         Assert.Equal((1, 249), ((int?)resumed["counts"]!["new"], (int?)resumed["counts"]!["unchanged"]));
+        Assert.Equal((249, 0, false), interrupted);
+        Assert.Equal((250, 0, true), await GetOnlyImportAsync());
+        var audit = await api.GetJsonAsync("/api/audit?descending=true");
+        Assert.Contains("permits.start_permit_import", audit.ToJsonString(), StringComparison.Ordinal);
+        Assert.Equal(250, await UndoAsync(api, resumed));
+
+        async Task<(int Count, int Kept, bool Finished)> GetOnlyImportAsync()
+        {
+            var import = Assert.Single((await api.GetJsonAsync("/api/permits/imports"))["items"]!.AsArray())!;
+            return ((int)import["count"]!, (int)import["keptCount"]!, (bool)import["finished"]!);
+        }
     }
 
     private static string CreateSheet(int count, int year)

@@ -59,6 +59,15 @@ public sealed class CampaignActions(StaffActions actions, IGrainFactory grains)
         return actions.RunCountedAsync(scoped, action, scope, campaign, about.Concerning(campaign), guarded);
     }
 
+    /// <inheritdoc cref="StaffActions.RecordStartAsync"/>
+    public Task RecordStartAsync(CampaignAccess access, AuditAction action, int rowCount) =>
+        actions.RecordStartAsync(
+            access.Caller,
+            action,
+            rowCount,
+            TallyAuditWords.Rows(rowCount).Concerning(TallyAuditSubjects.Campaign(access.Slug))
+        );
+
     private Func<Task<T>> Guard<T>(Caller caller, string slug, Needs needs, Func<CampaignAccess, Task<T>> operation)
     {
         // There is no default, so that a new action cannot change a closed campaign by omission.

@@ -100,6 +100,7 @@ internal sealed class PeopleImport(
                     await access.RequireAsync(Needs.Admin);
                 }
 
+                await actions.RecordStartAsync(access, TallyAudit.StartPeopleImport, plan.Rows.Count);
                 var id = await journal.StartAsync(slug, plan, changesSetting ? isOffline : null);
 
                 // Change the setting first, so that readers never receive hashes that the organiser wants to withhold.

@@ -18,6 +18,7 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_report", Blanked, "Dossier keys"),
             new("permit_reminder", Deleted, "The holder's address, and when a reminder was sent"),
             new("permit_reminder_setting", NotPersonal, "Whether reminders are sent, and their text"),
+            new("permit_unfinished_import", NotPersonal, "The time and size of an import that has not finished"),
             new("permit_run", NotPersonal, "When jobs ran, and their errors"),
             new("permit_expired", Pseudonymous, "Hashes of dossier keys"),
             new("permit_source", NotPersonal, "The address and token of the dossier source, and the mapping of fields"),

@@ -138,7 +138,7 @@ internal sealed class PermitsFacts : ModuleFacts
 
     public override string StorageWithoutWithdrawals =>
         """
-            permit_merged
+            permit_merged permit_unfinished_import
             permit_alert permit_expired permit_failed_mail permit_lookup permit_report permit_run
             permit_source_cursor permit_source_reading state:permit-undo-intent state:schedule
             permit_reminder_setting

@@ -244,6 +244,30 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task Save_TheRestOfAnInterruptedImport_ContinuesThatImport()
+    {
+        const int Total = BulkWriteSize.Small + 20;
+        var id = Guid.NewGuid();
+        var rows = MemberLists.CreateRows(Total, number => number);
+        var plan = await Imports.PlanAsync(rows);
+        await Assert.ThrowsAsync<BulkWriteInterruptedException>(() =>
+            Imports.SaveAsync(id, plan, _ => throw new TimeoutException(), Cancellation)
+        );
+        Assert.True(Assert.Single(await Imports.ListAsync(Cancellation)).IsUnfinished);
+        var otherRows = Enumerable.Range(901, 20).Select(number => $"KERN;{number};{number}");
+        var otherFile = await Imports.PlanAsync(string.Join(' ', otherRows));
+        Assert.Null(await Imports.FindInterruptedAsync(otherFile, Cancellation));
+
+        var rest = await Imports.PlanAsync(rows);
+        Assert.Equal(id, await Imports.FindInterruptedAsync(rest, Cancellation));
+        Assert.True(await Imports.SaveAsync(id, rest, _ => { }, Cancellation));
+
+        var import = Assert.Single(await Imports.ListAsync(Cancellation));
+        Assert.Equal((Total, 0L, false), ((int)import.Count, import.KeptCount, import.IsUnfinished));
+        Assert.Equal(Total, (await Imports.ListUndoableUnitsAsync(id, Cancellation)).Distinct().Count());
+    }
+
+    [Fact]
     public async Task Save_InterruptedAfterABatch_SaysSoAndIsResumedByTheSameFile()
     {
         const int Total = BulkWriteSize.Small + 20;
