@@ -28,7 +28,7 @@ internal static class PermitCorrections
     {
         var chosen = new Dictionary<int, (long Number, bool IsNewHolder)>();
         var candidates = FindCandidates(plan, stored).OrderBy(candidate => candidate.Row.Source.Line);
-        foreach (var group in candidates.GroupBy(candidate => candidate.Likeness.IsLikely).OrderBy(group => !group.Key))
+        foreach (var group in candidates.GroupBy(candidate => candidate.IsLikely).OrderBy(group => !group.Key))
         {
             var asked = group.ToList();
             var rows = asked.ConvertAll(candidate =>
@@ -53,7 +53,7 @@ internal static class PermitCorrections
     private static ImportQuestion CreateQuestion(List<Candidate> candidates, LocalizableText text)
     {
         var count = candidates.Count;
-        if (candidates[0].Likeness.IsLikely)
+        if (candidates[0].IsLikely)
         {
             return new("likely-corrections", Translatable("Probably the same permits"), text, count, s_choices)
             {
@@ -92,7 +92,7 @@ internal static class PermitCorrections
             .SelectMany(series => ListCandidates(series, similar))
             .Where(candidate => !listed.Contains(candidate.Permit.Number) || MayCorrectOneTerm(candidate))
             .OrderBy(candidate =>
-                (candidate.Series[0].Number is null, !candidate.Likeness.IsLikely, candidate.Likeness.DifferenceCount)
+                (candidate.Row.Outcome is ImportOutcome.New, !candidate.IsLikely, candidate.Likeness.DifferenceCount)
             )
             .ThenBy(candidate => (candidate.Row.Source.Line, candidate.Permit.Number));
 
@@ -138,7 +138,7 @@ internal static class PermitCorrections
 
     /// <summary>Other rows list this permit, so it keeps its holder and gets no further term from a guess.</summary>
     private static bool MayCorrectOneTerm(Candidate candidate) =>
-        candidate.Likeness.IsLikely && candidate.Permit.Overlaps(candidate.Series[^1].Entry);
+        candidate.IsLikely && candidate.Permit.Overlaps(candidate.Series[^1].Entry);
 
     /// <summary>Rows that were refused for their number can name several people, or repeat a term.</summary>
     private static IEnumerable<List<PlannedPermit>> SplitByHolder(List<PlannedPermit> series)
@@ -155,15 +155,19 @@ internal static class PermitCorrections
 
     private static IEnumerable<Candidate> ListCandidates(List<PlannedPermit> series, SimilarPermits similar)
     {
-        if (series[^1].Number is { } number)
+        if (series[^1] is { Number: { } number, Row.Outcome: ImportOutcome.Refused })
         {
             return similar.Find(number, series[^1].Entry) is { } found
                 ? [new(series, found.Permit, found.Likeness)]
                 : [];
         }
 
+        // A number of its own speaks for another permit, unless nearly everything else is the same.
         return series.SelectMany(
-            planned => similar.List(planned.Entry),
+            planned =>
+                similar
+                    .List(planned.Entry)
+                    .Where(match => planned.Number is null || match.Likeness is { IsLikely: true, HasTerm: true }),
             (_, match) => new Candidate(series, match.Permit, match.Likeness)
         );
     }
@@ -195,5 +199,8 @@ internal static class PermitCorrections
     private sealed record Candidate(List<PlannedPermit> Series, KnownPermit Permit, PermitLikeness Likeness)
     {
         public ImportRow Row => Series[^1].Row;
+
+        /// <summary>A permit cannot change its number, so a correction would leave the row's own number invalid.</summary>
+        public bool IsLikely => Likeness.IsLikely && (Series[^1].Number ?? Permit.Number) == Permit.Number;
     }
 }

@@ -14,6 +14,10 @@ public sealed class PermitImportPlanner
     {
         IsAboutFile = true,
     };
+    private static readonly ImportProblem s_numberKept = new(
+        "number_kept",
+        Translatable("The permit keeps its number. To change the number, delete the permit and import the row again.")
+    );
     private static readonly ImportProblem s_notWithdrawn = new(
         "not_withdrawn",
         Translatable("This permit is already in the list. To end it, withdraw it on its page.")
@@ -122,9 +126,10 @@ public sealed class PermitImportPlanner
 
             // The other warnings of a new row do not apply to a stored permit.
             var row = planned.Row with { Outcome = ImportOutcome.Updated, Problem = null, Warnings = [] };
+            var hasOtherNumber = (planned.Number ?? chosen.Number) != chosen.Number;
             return planned with
             {
-                Row = WarnAboutCells(row, planned.Entry, screening),
+                Row = WarnAboutCells(row.WarnIfProblem(hasOtherNumber ? s_numberKept : null), planned.Entry, screening),
                 Number = chosen.Number,
                 IsConfirmed = true,
                 IsNewHolder = chosen.IsNewHolder,

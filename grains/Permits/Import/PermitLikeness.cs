@@ -41,7 +41,7 @@ internal sealed class PermitLikeness
             name is not NameLikeness.Same,
             HasOtherBirthDate,
             Contradicts(PermitColumns.Email.Name),
-            !permit.Terms.Contains(row.GetTerm()),
+            !HasTerm,
         ];
         DifferenceCount = _contradictions.Count + others.Count(isDifferent => isDifferent);
     }
@@ -52,7 +52,12 @@ internal sealed class PermitLikeness
     public bool IsSimilar => _permit.Overlaps(_row) ? IsSimilarOnSameDays() : IsAnotherTerm();
 
     /// <summary>Whether the row is more likely a correction than another permit.</summary>
-    public bool IsLikely => IsLikelySameHolder() && IsLikelySamePermit();
+    public bool IsLikely => IsLikelySameHolder() && IsLikelySamePermit() && !MayReplaceWithdrawn;
+
+    /// <summary>Whether the row's dates are exactly one of the permit's terms.</summary>
+    public bool HasTerm => _permit.Terms.Contains(_row.GetTerm());
+
+    private bool MayReplaceWithdrawn => _permit.IsWithdrawn && !HasTerm;
 
     private bool HasSameBirthDate => Shares(PermitColumns.BirthDate.Name);
 

@@ -145,6 +145,28 @@ public sealed class PermitMatchingTests
         );
     }
 
+    [Fact]
+    public void Plan_SameRowWithAnotherNumber_AsksAndKeepsTheStoredNumberOnRequest()
+    {
+        var stored = Store($"700001;{Roux}", "Permit number;");
+
+        var question = Assert.Single(Plan(stored, $"700010;{Roux}", "Permit number;").Questions);
+        var corrected = Plan(stored, $"700010;{Roux}", "Permit number;", "corrections:correct").Permits[0];
+
+        Assert.Equal(("corrections", "separate", null), (question.Id, question.Suggestion, question.Answer));
+        Assert.Equal((700_001L, "number_kept"), (corrected.Number, Assert.Single(corrected.Row.Warnings).Code));
+    }
+
+    [Theory]
+    [InlineData($"Marie;Rouxe;1980-05-06;{Year};Parking;AB12CDE", "correct")]
+    [InlineData("Marie;Roux;1980-05-06;2027-03-01;2028-02-29;Parking;AB12CDE", "separate")]
+    public void Plan_RowLikeAWithdrawnPermit_IsSuggestedAsNewOnlyWithOtherDates(string row, string suggestion)
+    {
+        var stored = Store(Roux).ConvertAll(permit => permit with { IsWithdrawn = true });
+
+        Assert.Equal(suggestion, Assert.Single(Plan(stored, row).Questions).Suggestion);
+    }
+
     private static string ToNumbered(string terms) =>
         string.Join('|', terms.Split('|').Select(term => $"700000;Marie;Roux;;{term};Parking;AB12CDE"));
 
