@@ -11,6 +11,7 @@ internal sealed class PermitImportService(
     RetiredPermits retiredPermits,
     WorkCalendar calendar,
     OfficeDetailStore officeDetails,
+    PermitKindStore kindStore,
     ImportMemory memory,
     UnfinishedPermitImports unfinished,
     BulkWriteSize writeSize,
@@ -20,12 +21,12 @@ internal sealed class PermitImportService(
 {
     public static ImportTarget Target { get; } = new("permits");
 
-    /// <summary>Returns the standard fields, and one for each of the office's own details.</summary>
+    /// <summary>Returns the standard fields, one for each of the office's own details, and the kind.</summary>
     public async Task<IReadOnlyList<ImportField>> ListFieldsAsync(Caller caller, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PermitScopes.Write);
         var details = await officeDetails.ListAsync(cancellationToken);
-        return [.. PermitColumns.All, .. details.Select(DetailColumns.ToField)];
+        return [.. PermitColumns.All, .. details.Select(DetailColumns.ToField), KindColumn.Field];
     }
 
     /// <remarks>It needs the scope for reading too, because it shows the stored values that would change.</remarks>
@@ -61,6 +62,7 @@ internal sealed class PermitImportService(
                     details => PermitOfficeService.Validate(DetailColumns.MapKept(table, details).Details, "keep"),
                     CancellationToken.None
                 );
+                await CreateKindsAsync(plan.NewKinds);
 
                 await actions.RecordStartAsync(caller, PermitAudit.StartPermitImport, table.Rows.Count, about: "");
                 ActorContext.SetOperation(ParentOperation.Import);
@@ -182,11 +184,27 @@ internal sealed class PermitImportService(
             .ToListAsync(cancellationToken);
         var sourceNumbers = await register.FindSourceNumbersAsync(PermitCells.ListNumbers(table), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
-        var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today);
+        var kinds = await kindStore.ListAsync(cancellationToken);
+        var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today, kinds);
 
         // Only a plan says which rows are new. Refusing some of them changes the warnings of the others.
         var retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
-        return retired.Count == 0 ? plan : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today);
+        return retired.Count == 0
+            ? plan
+            : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today, kinds);
+    }
+
+    /// <summary>A kind that a colleague has created since the plan was made stays as it is.</summary>
+    private async Task CreateKindsAsync(IReadOnlyList<PermitKind> created)
+    {
+        if (created.Count > 0)
+        {
+            await kindStore.ChangeAsync(
+                kinds =>
+                    created.Where(kind => kinds.Find(kind.Id) is null).Aggregate(kinds, PermitKindService.PutValid),
+                CancellationToken.None
+            );
+        }
     }
 
     /// <summary>Stores the baselines of unchanged permits, so that the next file is compared with this one.</summary>

@@ -23,6 +23,7 @@ internal static class PermitCorrections
     public static Dictionary<int, (long Number, bool IsNewHolder)> Ask(
         PlannedPermit[] plan,
         IReadOnlyList<KnownPermit> stored,
+        ImportedKinds kinds,
         QuestionList questions
     )
     {
@@ -32,7 +33,7 @@ internal static class PermitCorrections
         {
             var asked = group.ToList();
             var rows = asked.ConvertAll(candidate =>
-                (Key: $"{candidate.Permit.Number}", candidate.Row.Source.Line, Text: Describe(candidate))
+                (Key: $"{candidate.Permit.Number}", candidate.Row.Source.Line, Text: Describe(candidate, kinds))
             );
             var text = rows is [var only]
                 ? only.Text
@@ -172,16 +173,16 @@ internal static class PermitCorrections
         );
     }
 
-    private static LocalizableText Describe(Candidate candidate) =>
+    private static LocalizableText Describe(Candidate candidate, ImportedKinds kinds) =>
         Translatable(
             "Is the row “{row}” permit {number} ({details})?",
-            Describe(candidate.Series[^1].Entry, candidate.Permit.Entry),
+            Describe(candidate.Series[^1].Entry, candidate.Permit.Entry, kinds),
             $"{candidate.Permit.Number}",
-            Describe(candidate.Permit.Entry, candidate.Series[^1].Entry)
+            Describe(candidate.Permit.Entry, candidate.Series[^1].Entry, kinds)
         );
 
     /// <summary>Returns the name and the values that the other side does not have.</summary>
-    private static string Describe(PermitEntry entry, PermitEntry other)
+    private static string Describe(PermitEntry entry, PermitEntry other, ImportedKinds kinds)
     {
         string[] unlisted = [PermitColumns.FirstName.Name, PermitColumns.LastName.Name, KindColumn.Field.Name];
         var values = entry
@@ -189,8 +190,9 @@ internal static class PermitCorrections
             .Except(unlisted, StringComparer.Ordinal)
             .Where(name => entry.GetValue(name) != other.GetValue(name))
             .Select(entry.GetValue);
+        var kind = entry.Kind == other.Kind ? null : kinds.FindName(entry.Kind);
         var term = entry.GetTerm() == other.GetTerm() ? null : PermitTermRows.Describe(entry.GetTerm());
-        return ImportRow.JoinDetails([$"{entry.FirstName} {entry.LastName}".Trim(), .. values, term]);
+        return ImportRow.JoinDetails([$"{entry.FirstName} {entry.LastName}".Trim(), kind, .. values, term]);
     }
 
     /// <param name="Series">

@@ -43,6 +43,7 @@ public sealed class PermitImportPlanner
     /// <summary>Has the permits that staff have changed since their import, as they were imported.</summary>
     private readonly PermitMatcher _listedMatcher;
     private readonly IReadOnlySet<long> _sourceNumbers;
+    private readonly ImportedKinds _kinds;
     private readonly DateOnly _today;
     private readonly ExportedPermitColumns? _export;
 
@@ -50,6 +51,7 @@ public sealed class PermitImportPlanner
         ImportTable table,
         IReadOnlyList<KnownPermit> stored,
         IReadOnlySet<long> sourceNumbers,
+        ImportedKinds kinds,
         DateOnly today
     )
     {
@@ -58,24 +60,29 @@ public sealed class PermitImportPlanner
         _matcher = new(stored);
         _listedMatcher = new([.. stored.Select(permit => permit.FindAsListed()).OfType<KnownPermit>()]);
         _sourceNumbers = sourceNumbers;
+        _kinds = kinds;
         _today = today;
         _export = ExportedPermitColumns.Find(table);
     }
 
     /// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
     /// <param name="retiredLines">The lines that <see cref="RetiredPermits"/> found in an earlier plan.</param>
+    /// <param name="officeKinds">The kinds that the office has, or null for none.</param>
     public static PermitImportPlan Plan(
         ImportTable table,
         IReadOnlyList<KnownPermit> stored,
         IReadOnlySet<long> sourceNumbers,
         IReadOnlySet<int> retiredLines,
-        DateOnly today
+        DateOnly today,
+        ImmutableArray<PermitKind>? officeKinds = null
     )
     {
         var questions = new QuestionList(table);
         table = PermitCells.Resolve(table, stored, questions);
-        var planner = new PermitImportPlanner(table, stored, sourceNumbers, today);
-        return new PermitImportPlan(planner.PlanRows(stored, retiredLines, questions), questions.Questions);
+        var kinds = new ImportedKinds(table, officeKinds ?? [], questions);
+        var planner = new PermitImportPlanner(kinds.Table, stored, sourceNumbers, kinds, today);
+        var plan = planner.PlanRows(stored, retiredLines, questions);
+        return new PermitImportPlan(plan, questions.Questions) { NewKinds = kinds.ListCreated(plan) };
     }
 
     private PlannedPermit[] PlanRows(
@@ -102,7 +109,7 @@ public sealed class PermitImportPlanner
         }
 
         plan = UnreadableNumbers.Ask(plan, _table, questions);
-        var corrections = PermitCorrections.Ask(plan, stored, questions);
+        var corrections = PermitCorrections.Ask(plan, stored, _kinds, questions);
         var combined = PlanPermits(Array.ConvertAll(plan, Correct), questions);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);
 
@@ -162,7 +169,10 @@ public sealed class PermitImportPlanner
         var matched = PermitSeries
             .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.Updated)])
             .Select(rows => rows.ConvertAll(planned => new MatchedRow(planned, _stored[planned.Number!.Value])));
-        var updated = new PermitUpdates(_table, isExport: _export is not null, _today).Plan([.. matched], questions);
+        var updated = new PermitUpdates(_table, _kinds, isExport: _export is not null, _today).Plan(
+            [.. matched],
+            questions
+        );
         var byLine = added.Concat(updated).ToDictionary(planned => planned.Row.Source.Line);
         return Array.ConvertAll(plan, planned => byLine.GetValueOrDefault(planned.Row.Source.Line, planned));
     }
@@ -185,7 +195,7 @@ public sealed class PermitImportPlanner
     /// <param name="defersChanged">Whether to return null for a row that only resembles its permit.</param>
     private PlannedPermit? PlanRow(SheetRow source, RowScreening screening, bool defersChanged)
     {
-        var read = PermitColumns.Read(_table, source, _today);
+        var read = _kinds.Complete(PermitColumns.Read(_table, source, _today), source, _matcher);
         var request = ResolveSeparateRenewal(read);
         var entry = request.ToEntry();
         var (known, isExact) = Match(source, request.Number, entry);
@@ -195,7 +205,9 @@ public sealed class PermitImportPlanner
         }
 
         var number = known?.Number ?? request.Number;
-        var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
+        var period = request is { Starts: { } starts, Ends: { } ends }
+            ? PermitTermRows.Describe(new PermitTerm(starts, ends))
+            : null;
         var born = $"{request.BirthDate:O}";
         var details = ImportRow.JoinDetails($"{number}", entry.Reference, born, period);
         var row = new ImportRow(source, $"{entry.FirstName} {entry.LastName}".Trim(), details, ImportOutcome.New);
@@ -223,7 +235,8 @@ public sealed class PermitImportPlanner
             return new(row with { Outcome = outcome }, number, entry);
         }
 
-        if ((Validate(source, read) ?? Claim(source.Line, number, entry, known)) is { } problem)
+        var invalid = _kinds.FindProblem(source, entry, known) ?? Validate(source, read);
+        if ((invalid ?? Claim(source.Line, number, entry, known)) is { } problem)
         {
             return new(row.RejectIfProblem(problem), number, entry);
         }
@@ -235,7 +248,7 @@ public sealed class PermitImportPlanner
         }
 
         var hasOwnNumber = number is null && _table.GetCell(source, PermitColumns.Number).Length > 0;
-        row = row.WarnIfProblem(PermitUpdates.FindEndWarning(entry.GetTerm(), old: null, _today))
+        row = row.WarnIfProblem(_kinds.FindEndWarning(entry, old: null, _today))
             .WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
@@ -332,7 +345,11 @@ public sealed class PermitImportPlanner
         var claims = _lines[identity];
         foreach (var claim in claims)
         {
-            if (claim.Entry.GetTerm().IsVersionOf(entry.GetTerm()) || !PermitMatcher.HasSameHolder(claim.Entry, entry))
+            if (
+                claim.Entry.GetTerm().IsVersionOf(entry.GetTerm())
+                || !PermitMatcher.HasSameHolder(claim.Entry, entry)
+                || !PermitKinds.AreCompatible(claim.Entry, entry)
+            )
             {
                 return new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", claim.Line));
             }

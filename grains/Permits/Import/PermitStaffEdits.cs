@@ -15,7 +15,7 @@ internal static class PermitStaffEdits
     ];
 
     /// <summary>Lists the values of a row that would replace one which no import has set.</summary>
-    public static IEnumerable<PermitDifference> Find(MatchedRow row, ImportTable table)
+    public static IEnumerable<PermitDifference> Find(MatchedRow row, ImportTable table, ImportedKinds kinds)
     {
         var current = row.Permit.Entry;
         foreach (var name in row.Fields)
@@ -23,7 +23,7 @@ internal static class PermitStaffEdits
             if (FindOrigin(row, name) is { } origin)
             {
                 var changed = current.WithValues(row.Planned.Entry, [name]);
-                yield return new(name, origin, PermitUpdates.ListChanges(table, current, changed).First());
+                yield return new(name, origin, PermitUpdates.ListChanges(table, kinds, current, changed).First());
             }
         }
     }

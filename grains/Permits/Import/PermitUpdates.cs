@@ -4,7 +4,7 @@ namespace Actors.Permits;
 
 /// <summary>Plans what the rows for stored permits change. All rows for one permit make one write.</summary>
 /// <param name="isExport">Whether the file is an export, whose unchanged values say nothing about their origin.</param>
-internal sealed class PermitUpdates(ImportTable table, bool isExport, DateOnly today)
+internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool isExport, DateOnly today)
 {
     private static readonly ImportProblem s_appliesEarly = new(
         "applies_early",
@@ -35,11 +35,16 @@ internal sealed class PermitUpdates(ImportTable table, bool isExport, DateOnly t
     public static ImportProblem StaysWithdrawn { get; } =
         new("stays_withdrawn", Translatable("This permit was withdrawn, and stays withdrawn."));
 
-    public static IEnumerable<ImportChange> ListChanges(ImportTable table, PermitEntry old, PermitEntry entry) =>
-        PermitColumns.ListChanges(old, entry).Concat(DetailColumns.ListChanges(table, old, entry));
-
-    public static ImportProblem? FindEndWarning(PermitTerm term, PermitTerm? old, DateOnly today) =>
-        PermitRequestRules.FindEndWarning(term.Ends, old?.Ends, today) is { } text ? new("distant_end", text) : null;
+    public static IEnumerable<ImportChange> ListChanges(
+        ImportTable table,
+        ImportedKinds kinds,
+        PermitEntry old,
+        PermitEntry entry
+    ) =>
+        PermitColumns
+            .ListChanges(old, entry)
+            .Concat(kinds.ListChanges(old, entry))
+            .Concat(DetailColumns.ListChanges(table, old, entry));
 
     /// <param name="permits">The rows of each permit, with the oldest term first.</param>
     public List<PlannedPermit> Plan(List<List<MatchedRow>> permits, QuestionList questions)
@@ -85,7 +90,7 @@ internal sealed class PermitUpdates(ImportTable table, bool isExport, DateOnly t
         row.Fields = PermitValues.ListFields(table, row.Planned.Row.Source, row.Planned.Entry);
         if (!row.IsPast && !row.IsTransfer)
         {
-            row.Differences = row.Differences.AddRange(PermitStaffEdits.Find(row, table));
+            row.Differences = row.Differences.AddRange(PermitStaffEdits.Find(row, table, kinds));
         }
     }
 
@@ -109,7 +114,7 @@ internal sealed class PermitUpdates(ImportTable table, bool isExport, DateOnly t
         var merged = Merge(latest);
         var isChanged = merged != known.Entry || !terms.SequenceEqual(known.Terms);
         var baseline = CreateBaseline(rows, merged, replaced);
-        var described = Describe(latest, ListChanges(table, known.Entry, merged)) with
+        var described = Describe(latest, ListChanges(table, kinds, known.Entry, merged)) with
         {
             Outcome = isChanged ? ImportOutcome.Updated : ImportOutcome.Unchanged,
         };
@@ -134,7 +139,9 @@ internal sealed class PermitUpdates(ImportTable table, bool isExport, DateOnly t
         };
         return described
             .WarnIfProblem(PermitStaffEdits.FindWarning(row))
-            .WarnIfProblem(row.Action is TermAction.Keep ? null : FindEndWarning(row.Term, former, today));
+            .WarnIfProblem(
+                row.Action is TermAction.Keep ? null : kinds.FindEndWarning(row.Planned.Entry, former, today)
+            );
     }
 
     private ImportRow Warn(ImportRow described, MatchedRow row, PermitEntry merged, ImmutableArray<PermitTerm> terms)

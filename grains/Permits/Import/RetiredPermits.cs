@@ -20,8 +20,10 @@ public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers,
             cancellationToken
         );
 
-        // After retention, a permit may return if it has not ended.
-        var ended = added.Where(permit => permit.Planned.Entry.Ends < today).Select(permit => permit.Key);
+        // After retention, a permit may return if it has not ended. One without an end had been withdrawn.
+        var ended = added
+            .Where(permit => permit.Planned.Entry.Ends < today || permit.Planned.Entry.Ends == PermitTerm.NoEnd)
+            .Select(permit => permit.Key);
         var expired = await dossiers.FindExpiredKeysAsync(ended, cancellationToken);
         return
         [
@@ -31,7 +33,7 @@ public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers,
         ];
     }
 
-    /// <summary>Lists the new permits with the keys that they would get.</summary>
+    /// <summary>Lists the new permits with the keys that they would get, or had without a kind.</summary>
     private async Task<List<(PlannedPermit Planned, string Key)>> ListAddedAsync(
         PermitImportPlan plan,
         CancellationToken cancellationToken
@@ -53,6 +55,16 @@ public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers,
             {
                 var number = await numbers.AssignAsync(planned.Entry, cancellationToken);
                 added[index] = (planned, ManualPermits.GetKey(number));
+            }
+        }
+
+        // A permit that got its number before it had a kind must not return when the file gains that column.
+        foreach (var planned in plan.Permits)
+        {
+            if (planned is { Row.Outcome: ImportOutcome.New, Number: null, Entry.Kind: not null })
+            {
+                var number = await numbers.DeriveAsync(planned.Entry with { Kind = null }, cancellationToken);
+                added.Add((planned, ManualPermits.GetKey(number)));
             }
         }
 

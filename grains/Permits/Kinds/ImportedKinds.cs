@@ -3,7 +3,7 @@ using Actors.Importing;
 namespace Actors.Permits;
 
 /// <summary>Decides which kind each row of an import has, and which kinds the import creates.</summary>
-public sealed class ImportedKinds
+internal sealed class ImportedKinds
 {
     private const string ForAllRowsId = "kind";
     private const string Create = "create";
@@ -33,11 +33,11 @@ public sealed class ImportedKinds
     private readonly int _column;
     private ImmutableArray<PermitKind> _kinds;
 
-    public ImportedKinds(ImportTable table, ImmutableArray<PermitKind> stored)
+    public ImportedKinds(ImportTable table, ImmutableArray<PermitKind> stored, QuestionList questions)
     {
         _stored = stored;
         _kinds = stored;
-        _questions = new QuestionList(table);
+        _questions = questions;
         _export = ExportedPermitColumns.Find(table);
         _column = table.Columns.GetValueOrDefault(KindColumn.Field);
 
@@ -65,19 +65,16 @@ public sealed class ImportedKinds
     /// <summary>The file with the column of the kinds mapped.</summary>
     public ImportTable Table { get; }
 
-    public IReadOnlyList<ImportQuestion> Questions => _questions.Questions;
-
     /// <summary>Returns the new kinds that a plan gives to a permit.</summary>
-    public IReadOnlyList<PermitKind> ListCreated(PermitImportPlan plan)
+    public IReadOnlyList<PermitKind> ListCreated(PlannedPermit[] plan)
     {
-        var used = plan
-            .Permits.Where(permit => permit.Row.Outcome is ImportOutcome.New or ImportOutcome.Updated)
+        var used = plan.Where(permit => permit.Row.Outcome is ImportOutcome.New or ImportOutcome.Updated)
             .Select(permit => permit.Entry.Kind);
         return [.. _kinds.Except(_stored).IntersectBy(used, kind => kind.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>Adds a row's kind to its values, and the last day if it lacks one that a kind can supply.</summary>
-    internal PermitRequest Complete(PermitRequest values, SheetRow row, PermitMatcher matcher)
+    public PermitRequest Complete(PermitRequest values, SheetRow row, PermitMatcher matcher)
     {
         var request = values with { Kind = _forAllRows ?? _ids.GetValueOrDefault(GetKey(row)) };
         if (request is not { Ends: null, Starts: { } starts } || HasEnd(row))
@@ -97,7 +94,7 @@ public sealed class ImportedKinds
 
     /// <summary>Returns why a row cannot have its kind, or null.</summary>
     /// <param name="known">The stored permit that the row describes, or null.</param>
-    internal ImportProblem? FindProblem(SheetRow row, PermitEntry entry, KnownPermit? known)
+    public ImportProblem? FindProblem(SheetRow row, PermitEntry entry, KnownPermit? known)
     {
         if (entry.Kind is null || entry.Kind == known?.Entry.Kind)
         {
@@ -109,11 +106,13 @@ public sealed class ImportedKinds
             return PermitRefusals.KindNotOffered;
         }
 
-        return known is { Entry.Kind: not null } && !known.HasSameTerm(entry) ? s_otherKind : null;
+        // A row without a last day has no term to compare yet, and is refused for that.
+        var addsTerm = known is { Entry.Kind: not null } && entry.Ends >= entry.Starts && !known.HasSameTerm(entry);
+        return addsTerm ? s_otherKind : null;
     }
 
     /// <summary>Warns if a row's last day is missing or unusually far ahead, unless it is already stored.</summary>
-    internal ImportProblem? FindEndWarning(PermitEntry entry, PermitTerm? old, DateOnly today)
+    public ImportProblem? FindEndWarning(PermitEntry entry, PermitTerm? old, DateOnly today)
     {
         if (entry.Ends == PermitTerm.NoEnd)
         {
@@ -126,10 +125,12 @@ public sealed class ImportedKinds
             : null;
     }
 
-    internal ImmutableArray<ImportChange> ListChanges(PermitEntry old, PermitEntry entry) =>
+    public string? FindName(string? id) => _kinds.FindName(id);
+
+    public ImmutableArray<ImportChange> ListChanges(PermitEntry old, PermitEntry entry) =>
         old.Kind == entry.Kind
             ? []
-            : [new(KindColumn.Field.Label, _kinds.FindName(old.Kind) ?? "", _kinds.FindName(entry.Kind) ?? "")];
+            : [new(KindColumn.Field.Label, FindName(old.Kind) ?? "", FindName(entry.Kind) ?? "")];
 
     private string GetKey(SheetRow row) => ImportTable.IsBlank(row[_column]) ? "" : NameKey.From(row[_column]);
 
@@ -178,7 +179,7 @@ public sealed class ImportedKinds
         var name = string.Join(' ', rows[0][_column].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
         // A column that was chosen by mistake can have another value in every row.
-        if (_kinds.Length >= PermitKinds.MaxCount || Questions.Count > PermitKinds.MaxCount)
+        if (_kinds.Length >= PermitKinds.MaxCount || _questions.Questions.Count > PermitKinds.MaxCount)
         {
             _problems.Add(key, new(InvalidCode, PermitKinds.TooMany));
             return null;
