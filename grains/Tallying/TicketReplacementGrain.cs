@@ -45,6 +45,7 @@ internal sealed class TicketReplacementGrain(
     public async Task<Guid?> ReplaceAsync(string campaign)
     {
         await ResumeAsync();
+        await ticketStore.MarkReplacementRequestedAsync(campaign, Id, CancellationToken.None);
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate is not { Erased: false } || certificate.Campaign != campaign)
         {
@@ -82,6 +83,7 @@ internal sealed class TicketReplacementGrain(
     )
     {
         await ResumeAsync();
+        await ticketStore.MarkReplacementRequestedAsync(campaign, Id, CancellationToken.None);
         var certificate = await GrainFactory.GetCertificateGrain(Id).GetAsync();
         if (certificate?.Campaign != campaign)
         {

@@ -137,6 +137,35 @@ public sealed class TicketStore(Tables tables)
     internal ValueTask<bool> IsTransferLostAsync(Guid certificate, CancellationToken cancellationToken) =>
         SatisfiesAsync(certificate, "c.is_transfer_lost", cancellationToken);
 
+    /// <summary>Returns those of the certificates whose replacement or transfer was ever requested.</summary>
+    internal ValueTask<ImmutableArray<Guid>> ListReplacementRequestedAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}
+            WHERE (SELECT c.is_replacement_requested FROM tally_certificate c WHERE c.certificate = item.wanted)
+            """,
+            new { ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
+    /// <summary>Call it before reading the certificate, so that a bulk revocation sees either this or comes first.</summary>
+    internal async Task MarkReplacementRequestedAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_certificate SET is_replacement_requested = TRUE
+            WHERE certificate = @certificate AND campaign = @campaign AND NOT is_replacement_requested
+            """,
+            new { campaign, certificate },
+            cancellationToken
+        );
+
     /// <summary>Keeps a ticket's place between the revocation of a certificate and the creation of the next.</summary>
     /// <remarks>It also records the origin, because erasing a former holder removes the booking.</remarks>
     internal async Task MarkReplacementStartedAsync(Guid certificate, CancellationToken cancellationToken) =>

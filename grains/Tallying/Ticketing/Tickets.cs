@@ -137,6 +137,14 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
     public async Task<RevokeStatus> RevokeAsync(string campaign, Guid id, RevokeUnless unless = RevokeUnless.None) =>
         await GetReplacementGrain(campaign, id).RevokeAsync(campaign, unless);
 
+    /// <summary>Revokes only this certificate, which spares a bulk action the replacement's grain and its state.</summary>
+    /// <remarks>
+    /// If <see cref="TicketStore.ListReplacementRequestedAsync"/> names it afterwards, the caller must also call
+    /// <see cref="RevokeAsync"/>.
+    /// </remarks>
+    internal async Task<RevokeStatus> RevokeCertificateAsync(string campaign, Guid id, RevokeUnless unless) =>
+        await GetCertificateGrain(campaign, id).RevokeAsync(campaign, unless);
+
     /// <inheritdoc cref="ICertificateGrain.ChangeDateAsync"/>
     internal async Task<SaveCertificateOutcome> ChangeDateAsync(
         string campaign,

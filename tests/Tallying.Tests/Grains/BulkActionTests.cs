@@ -125,6 +125,33 @@ public sealed class BulkActionTests(SharedCluster shared) : IClassFixture<Shared
     }
 
     [Fact]
+    public async Task Revoke_ReplacementIsPendingButHasNotStarted_RevokesTheReplacementToo()
+    {
+        var replacing = _world.Cluster.Grains.GetTicketReplacementGrain(_bad);
+        var tables = _world.Cluster.Services.GetRequiredService<Tables>();
+        await tables.WriteAsync(
+            $"""
+            CREATE TRIGGER interrupt BEFORE UPDATE OF is_replacement_started ON tally_certificate
+            WHEN NEW.campaign = '{Slug}' BEGIN SELECT RAISE(ABORT, 'Interrupted.'); END
+            """,
+            parameters: null,
+            Cancellation
+        );
+        await Assert.ThrowsAnyAsync<Exception>(() => Tickets.ReplaceAsync(Slug, _bad));
+        await tables.WriteAsync("DROP TRIGGER interrupt", parameters: null, Cancellation);
+        Assert.True(await _world.Cluster.HasStoredStateAsync(replacing, "attendee-intent"));
+
+        var action = await AddAsync(BulkActionKind.Revoke);
+        await GetGrain(action).StartAsync();
+        await WaitForAsync(action, WorkStatus.Done);
+
+        var current = (await Tickets.FindCurrentAsync(Slug, _bad, Cancellation))!.Current;
+        Assert.NotEqual(_bad, current.Id);
+        Assert.True(current.Revoked);
+        Assert.Equal(3, await CountChangedAsync(BulkActionKind.Revoke));
+    }
+
+    [Fact]
     public async Task Revoke_ResumedAfterAReplacement_RevokesTheReplacement()
     {
         var action = await StartAndStallAsync(BulkActionKind.Revoke);

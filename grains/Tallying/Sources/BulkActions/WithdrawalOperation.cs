@@ -1,8 +1,14 @@
+using System.Collections.Concurrent;
+
 namespace Actors.Tallying.Sources;
 
 /// <summary>Revokes or deletes the selected tickets.</summary>
-internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usages, TicketDeleter deleter)
-    : IBulkOperation
+internal sealed class WithdrawalOperation(
+    Tickets tickets,
+    TicketStore ticketStore,
+    TicketUsageStore usages,
+    TicketDeleter deleter
+) : IBulkOperation
 {
     public Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken) =>
         step.RunTogetherAsync(
@@ -38,7 +44,8 @@ internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usag
         }
         else
         {
-            await step.RunEachAsync([.. affected, .. replacedSince], RevokeAsync, cancellationToken);
+            var others = await RevokeUnreplacedAsync(action, step, plan, affected, cancellationToken);
+            await step.RunEachAsync([.. others, .. replacedSince], RevokeAsync, cancellationToken);
         }
 
         async Task RevokeAsync(Guid id)
@@ -69,5 +76,33 @@ internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usag
                 step.Record(deleted.Contains(id) ? plan[id] : new(id, BulkOutcome.Unchanged));
             }
         }
+    }
+
+    /// <summary>Revokes the tickets of which no replacement can be pending, and returns the others.</summary>
+    private async Task<Guid[]> RevokeUnreplacedAsync(
+        BulkAction action,
+        BulkStep step,
+        Dictionary<Guid, BulkItem> plan,
+        Guid[] ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var requested = await ticketStore.ListReplacementRequestedAsync(ids, cancellationToken);
+        var statuses = new ConcurrentDictionary<Guid, RevokeStatus>();
+        await step.RunEachAsync(
+            [.. ids.Except(requested)],
+            async id =>
+                statuses[id] = await tickets.RevokeCertificateAsync(action.Campaign, id, RevokeUnless.Transferred),
+            cancellationToken
+        );
+
+        // A replacement that was requested meanwhile may have read its ticket as valid.
+        var revoked = statuses
+            .Where(status => status.Value is RevokeStatus.Revoked)
+            .Select(status => status.Key)
+            .Except(await ticketStore.ListReplacementRequestedAsync(statuses.Keys, cancellationToken))
+            .ToList();
+        revoked.ForEach(id => step.Record(plan[id]));
+        return [.. requested, .. statuses.Keys.Except(revoked)];
     }
 }
