@@ -25,6 +25,7 @@ namespace Actors.Tallying;
 /// <param name="FirstVersion">
 /// The version of the earliest QR code that this holder is known to have had, or null if that is the current one.
 /// </param>
+/// <param name="BlockedBy">The origin of the block, which decides whether an import may lift it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -50,7 +51,8 @@ public sealed record CertificateInfo(
     TicketLineage? Lineage = null,
     bool IsAsImported = false,
     [property: KeptOnErasure] SessionScope Scope = SessionScope.NotChosen,
-    long? FirstVersion = null
+    long? FirstVersion = null,
+    BlockOrigin BlockedBy = BlockOrigin.Unknown
 )
 {
     /// <summary>The ID that the ticket keeps through all replacements and transfers.</summary>

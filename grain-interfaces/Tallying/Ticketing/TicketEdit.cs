@@ -19,6 +19,7 @@ namespace Actors.Tallying;
 /// <param name="Origin">Whether the edit is a decision, which the undo of an earlier import keeps.</param>
 /// <param name="Scope">What a ticket without a session is for. A ticket with a session has no scope.</param>
 /// <param name="IssuedAt">When a door handed out a new ticket, if that was earlier. A pass's period starts then.</param>
+/// <param name="BlockedBy">The origin of a block that is put back. That of a new block follows from the edit's.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -36,7 +37,8 @@ public sealed record TicketEdit(
     Pass? Pass = null,
     EditOrigin Origin = EditOrigin.Decision,
     SessionScope? Scope = null,
-    DateTimeOffset? IssuedAt = null
+    DateTimeOffset? IssuedAt = null,
+    BlockOrigin? BlockedBy = null
 )
 {
     public const int MaxNoteLength = 200;
@@ -53,7 +55,8 @@ public sealed record TicketEdit(
             Validity: new(ticket.ValidityStart, ticket.ValidityEnd),
             SessionId: ticket.SessionId ?? Guid.Empty,
             Pass: ticket.Pass ?? Pass.Empty,
-            Scope: ticket.Scope
+            Scope: ticket.Scope,
+            BlockedBy: ticket.BlockedBy
         );
 
     /// <summary>Applies all but the name and the address, which the rules for holders write into the pairs.</summary>
@@ -64,6 +67,7 @@ public sealed record TicketEdit(
         {
             Type = Merge(Type, ticket.Type),
             Blocked = Blocked ?? ticket.Blocked,
+            BlockedBy = MergeBlockOrigin(ticket),
             Note = Merge(Note, ticket.Note),
             Barcodes = MergeBarcodes(ticket.Barcodes),
             Booking = Booking == Booking.None ? null : Booking ?? ticket.Booking,
@@ -90,6 +94,16 @@ public sealed record TicketEdit(
     public Guid? MergeSession(Guid? current) => SessionId == Guid.Empty ? null : SessionId ?? current;
 
     private static string? Merge(string? stated, string? current) => stated is "" ? null : stated ?? current;
+
+    /// <remarks>A decision takes over the block of an import, but an import does not take over another block.</remarks>
+    private BlockOrigin MergeBlockOrigin(CertificateInfo ticket) =>
+        Blocked switch
+        {
+            null => ticket.BlockedBy,
+            false => BlockOrigin.Unknown,
+            true when Origin is EditOrigin.Import => ticket.Blocked ? ticket.BlockedBy : BlockOrigin.Import,
+            true => BlockedBy ?? BlockOrigin.Decision,
+        };
 
     /// <remarks>The same barcodes in another order are no change.</remarks>
     private BarcodeHash[]? MergeBarcodes(BarcodeHash[]? current) =>

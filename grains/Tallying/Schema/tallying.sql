@@ -128,6 +128,7 @@ CREATE TABLE tally_import_batch (
 -- is_from_sign_up: the certificate's booking came from a sign-up. An erasure can remove both, so this is set before a
 -- certificate is replaced and before its sign-up is erased. Until then, the sign-up itself shows the origin.
 -- is_desk_walk_in: the desk issued the ticket for the running session. Those of readers are in tally_walk_in.
+-- blocked_by: a BlockOrigin.
 -- is_replacement_requested: set before a replacement or a transfer is decided, and never cleared. Without it, none can
 -- be pending, so a bulk revocation need not ask the replacement's grain.
 -- Owner: grains/Tallying/Ticketing
@@ -179,6 +180,7 @@ CREATE TABLE tally_certificate (
   withdrawn_at           bigint,
   is_from_sign_up        boolean NOT NULL DEFAULT FALSE,
   is_desk_walk_in        boolean NOT NULL DEFAULT FALSE,
+  blocked_by             integer NOT NULL DEFAULT 0,
   is_replacement_requested boolean NOT NULL DEFAULT FALSE
 );
 

@@ -209,7 +209,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
 
     [Theory]
     [InlineData("transfer", "Bo Kern ", "revoked")]
-    [InlineData("same", "Bo Kern ada@example.org", "admitted")]
+    [InlineData("same", "Bo Kern ", "admitted")]
     [InlineData("skip", "Ada Veld ada@example.org", "admitted")]
     public async Task Import_AnotherNameWithoutAnAddress_Asks(string choice, string attendee, string oldCodeAnswer)
     {

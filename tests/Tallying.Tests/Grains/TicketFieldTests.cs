@@ -23,6 +23,7 @@ public sealed class TicketFieldTests(SharedCluster shared) : IClassFixture<Share
         nameof(CertificateInfo.Erased),
         nameof(CertificateInfo.Deleted),
         nameof(CertificateInfo.IsAsImported),
+        nameof(CertificateInfo.BlockedBy),
     ];
 
     private static readonly PropertyInfo[] s_fields = Array.FindAll(typeof(CertificateInfo).GetProperties(), property =>

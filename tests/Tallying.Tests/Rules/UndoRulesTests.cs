@@ -106,25 +106,36 @@ public sealed class UndoRulesTests
     }
 
     [Theory]
-    [InlineData("jo@x", UndoOutcome.Reissued)]
-    [InlineData("bo@x", UndoOutcome.Edited)]
-    public void DecideChanged_NamelessTicketReplacedAgain_IsBackOnlyWithItsFormerBuyer(
-        string buyer,
+    [InlineData(true, false, UndoOutcome.Reissued)]
+    [InlineData(true, true, UndoOutcome.Edited)]
+    [InlineData(false, false, UndoOutcome.Edited)]
+    [InlineData(false, true, UndoOutcome.Edited)]
+    public void DecideChanged_TransferredAgainWithTheFormerValues_ContinuesOnlyItsOwnReturn(
+        bool isFormerHolder,
+        bool isRevoked,
         UndoOutcome expected
     )
     {
-        var found = new TicketUsage(BoughtBy("jo@x"));
-        var transferred = new TicketUsage(BoughtBy("bo@x") with { Revoked = true, IsAsImported = false });
+        var found = new TicketUsage(s_former);
+        var transferred = new TicketUsage(Continue(s_former, Guid.NewGuid()) with { Revoked = true });
         var before = TicketBeforeImport.Create(ImportAction.Transfer, found, transferred.Ticket);
+        var next = Continue(transferred.Ticket, isFormerHolder ? s_former.HolderId : Guid.NewGuid());
 
-        var outcome = UndoRules.DecideChanged(found with { BeforeImport = before }, transferred, new(BoughtBy(buyer)));
+        var outcome = UndoRules.DecideChanged(
+            found with
+            {
+                BeforeImport = before,
+            },
+            transferred,
+            new(next with { Revoked = isRevoked })
+        );
 
         Assert.Equal(expected, outcome);
 
-        static CertificateInfo BoughtBy(string email) =>
-            s_former with
+        static CertificateInfo Continue(CertificateInfo ticket, Guid holder) =>
+            ReplacementRules.Replace(ticket, Guid.NewGuid()) with
             {
-                Booking = new(s_former.Id, BuyerEmail: email),
+                Lineage = TicketLineage.After(ticket, holder),
             };
     }
 

@@ -262,7 +262,7 @@ internal sealed class AttendeeBulkService(
         );
 
         async Task<bool> ConfirmAsync(BulkItem item) =>
-            await tickets.ChangeAsync(slug, item.Certificate, new TicketEdit())
+            await tickets.ChangeAsync(slug, item.Certificate, BulkRules.CreateConfirmation(command))
                 is { Status: SaveCertificateStatus.Saved };
 
         Task<bool> AuditAsync(BulkItem item) =>

@@ -52,11 +52,16 @@ public static class BulkRules
             )
             : null;
 
-    /// <summary>Returns whether staff ask for a value that an import has left, which its undo must then keep.</summary>
+    /// <summary>Returns whether staff ask for a value that an import has left, which no import then takes back.</summary>
     public static bool ConfirmsImport(BulkCommand command, BulkItem item, Attendee? attendee) =>
         !ChangesPresence(command)
         && item.Outcome is BulkOutcome.Unchanged
-        && attendee is { Certificate.IsAsImported: true };
+        && attendee is { Certificate: var ticket }
+        && (ticket.IsAsImported || (command.Kind is BulkActionKind.Block && ticket.BlockedBy != BlockOrigin.Decision));
+
+    /// <summary>Returns the edit that changes no value, but makes the ticket's state a decision of staff.</summary>
+    public static TicketEdit CreateConfirmation(BulkCommand command) =>
+        new(Blocked: command.Kind is BulkActionKind.Block ? true : null);
 
     /// <summary>Returns the result that revoking or deleting a ticket will have.</summary>
     public static BulkItem DecideWithdrawal(BulkActionKind kind, Guid id, TicketUsage? usage) =>

@@ -8,7 +8,7 @@ public static class AttendeeRowProblems
     /// <summary>The warning for a ticket that the import would revoke if it were asked to.</summary>
     public static readonly ImportProblem CancelledAndBlocked = new(
         "cancelled_blocked",
-        Translatable("The ticket is no longer valid in the file, so it is blocked here until you unblock it.")
+        Translatable("The ticket is no longer valid in the file, so it is blocked here.")
     );
 
     public static readonly ImportProblem EmailIncomplete = new(
@@ -84,9 +84,22 @@ public static class AttendeeRowProblems
 
     public static readonly ImportProblem OnHoldBlocked = new(
         "on_hold_blocked",
-        Translatable(
-            "The ticket is unpaid, pending or blocked in the file, so it is blocked here until you unblock it."
-        )
+        Translatable("The ticket is unpaid, pending or blocked in the file, so it is blocked here.")
+    );
+
+    public static readonly ImportProblem Unblocked = new(
+        "unblocked",
+        Translatable("The ticket is valid in the file, so it is unblocked.")
+    );
+
+    public static readonly ImportProblem BarcodeRemoved = new(
+        "barcode_removed",
+        Translatable("This row no longer has a barcode, so the imported one stops working.")
+    );
+
+    public static readonly ImportProblem BarcodeKept = new(
+        "barcode_kept",
+        Translatable("This row has no barcode, but the ticket keeps one that did not come from the last import.")
     );
 
     public static readonly ImportProblem StillBlocked = new(

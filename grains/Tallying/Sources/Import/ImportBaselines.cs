@@ -127,7 +127,10 @@ public sealed class ImportBaselines
 
             // If a valid ticket is withdrawn again later, that is news, even if staff once unblocked it.
             baseline.Remove(ImportedValue.BlockedKey);
-            foreach (var value in row.ListValues())
+
+            // Empty cells are recorded too, so that a value which staff fill in later is known to be theirs.
+            var merge = new RowMerge(row);
+            foreach (var value in merge.ListValues().Concat(merge.ListEmptyCells()))
             {
                 baseline[value.Key] = Hash(value);
             }
@@ -175,7 +178,8 @@ public sealed class ImportBaselines
     /// <summary>Hashes a value of the file. Those that many rows share are hashed only once.</summary>
     private string Hash(ImportedValue value)
     {
-        if (value.Key is not (ImportedValue.TypeKey or ImportedValue.CategoryKey or ImportedValue.SessionKey))
+        var isShared = value.Key is ImportedValue.TypeKey or ImportedValue.CategoryKey or ImportedValue.SessionKey;
+        if (!isShared && value.InFile.Length > 0)
         {
             return Hash(value.Key, value.InFile);
         }

@@ -36,6 +36,12 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
     /// <summary>Whether a question has settled if the row names the ticket's holder or another person.</summary>
     internal bool IsHolderDecided { get; init; }
 
+    /// <summary>Whether the import unblocks the ticket.</summary>
+    internal bool LiftsBlock { get; init; }
+
+    /// <summary>The barcode that the last import read where the cell is now empty, or null.</summary>
+    internal BarcodeHash? RemovedBarcode { get; init; }
+
     internal MatchEvidence Evidence { get; init; }
 
     /// <summary>The keys of the <see cref="ListValues">values</see> that the ticket keeps despite the file.</summary>
@@ -81,7 +87,7 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
         {
             if (Barcode is not null)
             {
-                return $"barcode\n\n{Barcode.Value}";
+                return GetIdentity(Barcode);
             }
 
             if (Incoming.ExportedTicket is not null && Key.TicketNumber.Length == 0)
@@ -164,6 +170,12 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
 
     public static string AddOccurrence(string identity, int occurrence) =>
         occurrence == 0 ? identity : $"{identity}\n{occurrence}";
+
+    internal static string GetIdentity(BarcodeHash barcode) => $"barcode\n\n{barcode.Value}";
+
+    /// <summary>Returns whether the row has an empty cell for a field. A missing column is not an empty cell.</summary>
+    internal bool HasEmptyCell(ImportField field) =>
+        Incoming.Context.Table.Columns[field] is > 0 and var column && Result.Source[column].Length == 0;
 
     /// <inheritdoc cref="RowMerge.ListValues"/>
     public IEnumerable<ImportedValue> ListValues() => new RowMerge(this).ListValues();

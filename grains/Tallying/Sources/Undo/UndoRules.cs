@@ -44,7 +44,7 @@ public static class UndoRules
         return before.Action switch
         {
             ImportAction.Update or ImportAction.Block => DecideUpdate(now, before),
-            ImportAction.Revoke when now.Ticket.Revoked && replacement is null => UndoOutcome.Reissued,
+            ImportAction.Revoke when now.Ticket.Revoked && replacement is null => DecideRevocation(now.Ticket),
             ImportAction.Transfer when replacement is not null => DecideTransfer(
                 before,
                 replacement,
@@ -107,6 +107,10 @@ public static class UndoRules
         return FindObstacle(now, usage, IsEdited(before, now.Ticket)) ?? UndoOutcome.Restored;
     }
 
+    /// <remarks>Only its permit can give a permit's ticket a new code.</remarks>
+    private static UndoOutcome DecideRevocation(CertificateInfo revoked) =>
+        PermitTickets.IsPermit(revoked) ? UndoOutcome.Edited : UndoOutcome.Reissued;
+
     private static UndoOutcome DecideTransfer(TicketBeforeImport before, TicketUsage newHolder, TicketUsage? next)
     {
         if (newHolder.Ticket.Erased)
@@ -114,12 +118,14 @@ public static class UndoRules
             return newHolder.Ticket.Deleted ? UndoOutcome.Unchanged : UndoOutcome.Erased;
         }
 
-        // The undo was interrupted after it returned the ticket, and has yet to delete the new holder.
+        // The undo was interrupted after it returned the ticket, and has yet to delete the new holder. Only an undo
+        // gives a holder's ID back. A transfer by staff starts another, even with the former name.
         var former = GetValuesToRestore(before, newHolder.Ticket);
         if (
             before.IsResult(newHolder.Ticket)
-            && next?.Ticket.Booking == former.Booking
-            && next?.Ticket.HasContent(former.GetContent()) is true
+            && next is { Ticket: { Revoked: false } returned }
+            && returned.HolderId == former.HolderId
+            && returned.HasContent(former.GetContent())
         )
         {
             return UndoOutcome.Reissued;

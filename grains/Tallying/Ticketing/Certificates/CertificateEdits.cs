@@ -245,6 +245,7 @@ internal static class CertificateEdits
                     Revision = 0,
                     PastTerms = null,
                     IsAsImported = false,
+                    BlockedBy = BlockOrigin.Unknown,
                     Lineage = null,
                 }
             );

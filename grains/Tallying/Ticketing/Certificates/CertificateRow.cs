@@ -31,6 +31,7 @@ public record CertificateRow : ReaderCertificateRow
         new("first_version", "bigint", ticket => ticket.FirstVersion),
         new("withdrawn_at", "bigint", ticket => ColumnTypes.ToTicks(ticket.GetWithdrawalTime())),
         new("blocked", "boolean", ticket => ticket.Blocked, IfMissing: "FALSE"),
+        new("blocked_by", "integer", ticket => (int)ticket.BlockedBy, IfMissing: "0"),
         new("pass", "text", ticket => ToJsonOrNull(ticket.Pass)),
         new("extra_entries", "integer", ticket => ticket.Pass?.ExtraEntries ?? 0, IfMissing: "0"),
         new("booking", "uuid", ticket => ticket.Booking?.Id, IfErased: "NULL"),
@@ -69,6 +70,8 @@ public record CertificateRow : ReaderCertificateRow
     public required bool Deleted { get; init; }
 
     public required bool IsAsImported { get; init; }
+
+    public required BlockOrigin BlockedBy { get; init; }
 
     public required long? FirstVersion { get; init; }
 
@@ -118,6 +121,7 @@ public record CertificateRow : ReaderCertificateRow
             SessionId: SessionId,
             Scope: Scope,
             FirstVersion: FirstVersion,
+            BlockedBy: BlockedBy,
             Lineage: TicketId is { } ticket ? new(ticket, HolderId!.Value, Ordinal!.Value) : null
         );
 

@@ -6,25 +6,28 @@ public sealed class SimilarNames(IEnumerable<string> names)
     private const int MaxWords = 6;
     private const int MaxComparisons = 100;
 
-    private readonly Lazy<ILookup<string, string>> _wordsByOthers = new(() =>
-        names.SelectMany(Split).ToLookup(part => part.Others, part => part.Word, StringComparer.Ordinal)
+    private readonly Lazy<ILookup<string, Part>> _partsByOthers = new(() =>
+        names.SelectMany(Split).ToLookup(part => part.Others, StringComparer.Ordinal)
     );
 
-    public bool HasOneLike(string name) =>
-        _wordsByOthers.Value.Count > 0
-        && Split(name)
-            .Any(part =>
-                _wordsByOthers
-                    .Value[part.Others]
-                    .Take(MaxComparisons)
-                    .Any(word => word != part.Word && HolderChangeRules.DifferByOneTypo(word, part.Word))
-            );
+    public bool HasOneLike(string name) => ListLike(name).Any();
 
-    private static IEnumerable<(string Word, string Others)> Split(string name)
+    public IEnumerable<string> ListLike(string name) =>
+        _partsByOthers.Value.Count == 0 ? [] : Split(name).SelectMany(ListLikePart, (_, other) => other.Name);
+
+    private IEnumerable<Part> ListLikePart(Part part) =>
+        _partsByOthers
+            .Value[part.Others]
+            .Take(MaxComparisons)
+            .Where(other => other.Word != part.Word && HolderChangeRules.DifferByOneTypo(other.Word, part.Word));
+
+    private static IEnumerable<Part> Split(string name)
     {
         var words = HolderChangeRules.SplitIntoWords(name);
         return words.Length is < 2 or > MaxWords || name.Any(char.IsDigit)
             ? []
-            : words.Select(word => (word, string.Join(' ', words.Where(other => other != word))));
+            : words.Select(word => new Part(name, word, string.Join(' ', words.Where(other => other != word))));
     }
+
+    private sealed record Part(string Name, string Word, string Others);
 }

@@ -61,7 +61,7 @@ public sealed partial class ImportTests
         await ImportAsync("Name;Qty\nAda;1");
 
         Assert.Equal(used, Assert.Single(await ListAttendeesAsync(), ticket => !ticket.Blocked).Id);
-        Assert.Contains("still_blocked", await ImportAsync("Name;Qty\nAda;2"), StringComparison.Ordinal);
+        Assert.Contains("unblocked", await ImportAsync("Name;Qty\nAda;2"), StringComparison.Ordinal);
     }
 
     [Theory]

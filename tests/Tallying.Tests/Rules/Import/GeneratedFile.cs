@@ -21,17 +21,8 @@ internal sealed record GeneratedFile(
         Rows.Select(row => Headers.ConvertAll(header => row[header])).Prepend(Headers);
 
     /// <summary>Plans the import, and answers its questions until none is open.</summary>
-    public ImportPlan PlanFor(SimulatedEvent target)
-    {
-        var rows = Lines.Select((cells, index) => new SheetRow(index + 1, [.. cells]));
-        var sheet = new Sheet("CSV", [.. rows.Where(row => row.FilledCount > 0)]);
-        var table = ImportTable.FromBestSheet([sheet], AttendeeFields.All, sheet.Name, headerLine: 1) with
-        {
-            AcceptsSuggestions = true,
-            RevokeCancelled = Revokes,
-        };
-        return PlanFor(target, table);
-    }
+    public ImportPlan PlanFor(SimulatedEvent target) =>
+        PlanFor(target, SimulatedEvent.CreateTable(Lines) with { RevokeCancelled = Revokes });
 
     /// <summary>Plans the import once more, with the answers that the user gave before.</summary>
     public ImportPlan PlanAgain(SimulatedEvent target, ImportPlan earlier) =>

@@ -182,8 +182,8 @@ public sealed partial class ImportPlannerTests
 
         Assert.Equal("1 blocked, line 2 on_hold_blocked", Import($"{Row}Yes", "revoke=true"));
         Assert.Equal("1 unchanged, line 2 on_hold_blocked", Import($"{Row}Yes"));
-        Assert.Equal("1 unchanged, line 2 still_blocked", Import(Row));
-        Assert.True(Assert.Single(ListAttendees()).Blocked);
+        Assert.Equal("1 updated, line 2 unblocked", Import(Row));
+        Assert.False(Assert.Single(ListAttendees()).Blocked);
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed partial class ImportPlannerTests
     {
         Import("Name;Email\nAmadou DIALO;");
 
-        Assert.Equal(expected, Import($"Name;Email\n{name};"));
+        Assert.Equal(expected, Import($"Name;Email\n{name};", "answers=corrections:separate"));
     }
 
     [Theory]
@@ -124,9 +124,6 @@ public sealed partial class ImportPlannerTests
         Import("Name;Ticket type\nAda;Retiree\nBob;Retiree");
         _event.ChangeRules(new EntryRulesChange(Zones: [new Zone("hamper", Types: types)]));
 
-        Assert.Equal(
-            "1 updated, 1 unchanged, line 2 access_lost, line 3 type_kept",
-            Import("Name;Ticket type\nAda;Dinner\nBob;")
-        );
+        Assert.Equal("2 updated, line 2 access_lost, line 3 access_lost", Import("Name;Ticket type\nAda;Dinner\nBob;"));
     }
 }

@@ -77,6 +77,74 @@ public sealed class ImportPropertyTests
             }
         });
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(CorrectedList.Number)]
+    [InlineData(CorrectedList.Quantity)]
+    public void Import_AfterRandomCorrections_EqualsTheFile_AndCanBeUndone(string? lastColumn)
+    {
+        const int Seeds = 40;
+        const int Versions = 4;
+        for (var seed = 0; seed < Seeds; seed++)
+        {
+            var list = new CorrectedList(seed, lastColumn);
+            var target = new SimulatedEvent();
+            var history = new StringBuilder($"Seed {seed}");
+            for (var version = 0; version < Versions; version++)
+            {
+                var before = ListUnrevoked(target);
+                ImportList(target, list);
+                AssertUndoRestoresEveryValue(target, before);
+
+                var plan = ImportList(target, list);
+
+                history.Append(CultureInfo.InvariantCulture, $"\n{list}\n{Describe(plan)}");
+                AssertEqualsList(target, list, $"{history}");
+                Assert.False(ImportList(target, list).Rows.Any(ChangesATicket), $"A repetition changes: {history}");
+                list.Correct();
+            }
+        }
+    }
+
+    private static ImportPlan ImportList(SimulatedEvent target, CorrectedList list)
+    {
+        var table = SimulatedEvent.CreateTable(list.ListLines()) with
+        {
+            Answers = CorrectedList.Answers,
+            MetadataColumns = [CorrectedList.KeptColumn],
+        };
+        var plan = target.Plan(table);
+        target.Apply(plan);
+        return plan;
+    }
+
+    private static void AssertEqualsList(SimulatedEvent target, CorrectedList list, string history)
+    {
+        var zone = TimeZones.Find(SimulatedEvent.TimeZoneId);
+        (string Header, Func<CertificateInfo, string?> Read)[] columns =
+        [
+            (CorrectedList.Number, ticket => ticket.Reference),
+            (CorrectedList.Name, ticket => ticket.NameOrEmpty),
+            (CorrectedList.Email, ticket => ticket.Recipient),
+            (CorrectedList.Company, ticket => ticket.ReadHolder().Company),
+            (CorrectedList.Type, ticket => target.Rules.FindType(ticket.Type)?.Name),
+            (CorrectedList.Diet, ticket => ticket.Metadata.GetField(CorrectedList.Diet)),
+            (CorrectedList.End, ticket =>
+                ticket.ValidityEnd is { } end ? ImportedValue.FormatLimit(end, zone, isEnd: true) : ""
+            ),
+        ];
+        var expected = list.ListTickets(Array.ConvertAll(columns, column => column.Header));
+        var actual = ListUnrevoked(target)
+            .Where(ticket => !ticket.Blocked)
+            .Select(ticket => string.Join('|', columns.Select(column => column.Read(ticket))))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        Assert.True(
+            expected.SequenceEqual(actual, StringComparer.Ordinal),
+            $"{history}\nValid tickets:\n{string.Join('\n', actual)}"
+        );
+    }
+
     /// <returns>The number of second tickets.</returns>
     private static int AssertNoSecondTicketIsSilent(SimulatedEvent target, ImportPlan plan)
     {

@@ -25,6 +25,17 @@ internal sealed class SimulatedEvent
 
     public Dictionary<Guid, ImmutableArray<TextPair>> SignUpAnswers { get; } = [];
 
+    /// <summary>Returns a file whose first line has the headers, and whose suggestions are accepted.</summary>
+    public static ImportTable CreateTable(IEnumerable<IEnumerable<string>> lines)
+    {
+        var rows = lines.Select((cells, index) => new SheetRow(index + 1, [.. cells]));
+        var sheet = new Sheet("CSV", [.. rows.Where(row => row.FilledCount > 0)]);
+        return ImportTable.FromBestSheet([sheet], AttendeeFields.All, sheet.Name, headerLine: 1) with
+        {
+            AcceptsSuggestions = true,
+        };
+    }
+
     public void ChangeRules(EntryRulesChange change) => Rules = EntryRulesEditor.Apply(Rules, change);
 
     public ImportPlan Plan(ImportTable table)

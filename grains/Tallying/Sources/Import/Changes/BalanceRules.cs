@@ -30,7 +30,7 @@ internal static class BalanceRules
     private static PlannedRow SetBalance(PlannedRow row, ImportTable table, EntryRules rules)
     {
         var cell = table.GetCell(row.Result.Source, AttendeeFields.EntriesLeft);
-        if (cell.Length == 0 || IsSeasonPass(row.Type))
+        if (cell.Length == 0 || IsSeasonPass(row.Type) || row.Incoming.ExportedTicket is not null)
         {
             return row;
         }

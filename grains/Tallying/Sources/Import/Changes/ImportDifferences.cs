@@ -32,6 +32,11 @@ internal sealed class ImportDifferences(
             );
         }
 
+        if (row.RemovedBarcode is not null)
+        {
+            yield return new(AttendeeFields.Barcode.Label, "••••", "");
+        }
+
         if (row.SetsBarcode)
         {
             yield return new(
@@ -42,7 +47,7 @@ internal sealed class ImportDifferences(
         }
     }
 
-    /// <summary>Warns if a ticket keeps a type that its row lacks, or loses a zone with its new type.</summary>
+    /// <summary>Warns if a ticket keeps a type although its label has none, or loses a zone with its new type.</summary>
     public ImportProblem? FindTypeWarning(PlannedRow row)
     {
         if (
@@ -54,7 +59,8 @@ internal sealed class ImportDifferences(
             return null;
         }
 
-        if (row.Type is not { } next)
+        var next = row.Type?.Id;
+        if (next is null && !row.HasEmptyCell(AttendeeFields.Type))
         {
             var kept = Translatable(
                 "This row has no ticket type, so the ticket keeps “{type}”. To remove it, edit the attendee.",
@@ -64,7 +70,9 @@ internal sealed class ImportDifferences(
         }
 
         var lost = rules
-            .Zones.Where(zone => zone.Types is { } types && types.Contains(current) && !types.Contains(next.Id))
+            .Zones.Where(zone =>
+                zone.Types is { } types && types.Contains(current) && (next is null || !types.Contains(next))
+            )
             .Select(zone =>
                 zone is { Id: Zone.MainId, Name: null } ? Translatable("Main entrance") : Verbatim(zone.Name ?? zone.Id)
             )

@@ -19,13 +19,13 @@ public sealed record ImportedValue(string Key, LocalizableText Label, string InF
 
     /// <summary>Whether the value belongs to the attendee, and so is not passed on by a transfer.</summary>
     public bool DescribesPerson =>
-        Key == NameKey
-        || (
-            Key.StartsWith(MetadataPrefix, StringComparison.Ordinal)
-            && !TicketKeys.IsReference(Key[MetadataPrefix.Length..])
-        );
+        Key == NameKey || (FindField(Key) is { } pairKey && !TicketKeys.IsReference(pairKey));
 
     public static string GetMetadataKey(string field) => $"{MetadataPrefix}{field}";
+
+    /// <summary>Reverses <see cref="GetMetadataKey"/>. Returns null for any other key.</summary>
+    public static string? FindField(string key) =>
+        key.StartsWith(MetadataPrefix, StringComparison.Ordinal) ? key[MetadataPrefix.Length..] : null;
 
     /// <summary>Formats a limit of validity in local time. An end at midnight is the day that it ends.</summary>
     public static string FormatLimit(DateTimeOffset time, TimeZoneInfo zone, bool isEnd) =>

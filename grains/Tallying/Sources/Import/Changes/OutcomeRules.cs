@@ -48,8 +48,7 @@ internal static class OutcomeRules
             return ImportOutcome.Revoked;
         }
 
-        // Blocking can be undone, so it needs no confirmation. An import never unblocks, because staff may have
-        // blocked the ticket for a reason that the shop does not know.
+        // Blocking can be undone, so it needs no confirmation.
         return known.Blocked ? ImportOutcome.Unchanged : ImportOutcome.Blocked;
     }
 
@@ -117,6 +116,7 @@ internal static class OutcomeRules
         && known.ValidityStart == edit.Validity!.Start
         && known.ValidityEnd == edit.Validity.End
         && (edit.Type is null || edit.Type == known.Type)
+        && edit.Blocked is null
         && (edit.Booking is null || edit.Booking == known.Booking)
         && edit.SessionId is null
         && edit.Scope is null

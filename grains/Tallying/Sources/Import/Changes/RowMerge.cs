@@ -12,6 +12,17 @@ internal sealed class RowMerge(PlannedRow row)
     public string CurrentName =>
         row.Ticket is { } known ? TicketHolder.Read(WithoutBarcodes(known.Data), metadata: []).Name.Full : "";
 
+    public bool ClearsName => ListClearedKeys().Contains(ImportedValue.NameKey);
+
+    /// <summary>The booking that a quantity gave the attendee follows corrections, even with one ticket left.</summary>
+    private Booking? GivenBooking =>
+        row.Booking ?? (HasBookingFromQuantity ? CreateOwnBooking(_incoming.Name.Full, _incoming.OwnEmail) : null);
+
+    private bool HasBookingFromQuantity =>
+        _context.Table.Columns[AttendeeFields.Quantity] > 0
+        && row is { IsTransfer: false, Ticket: { Booking.Reference: "" } known }
+        && known.Booking == CreateOwnBooking(CurrentName, known.Email);
+
     /// <summary>For a pass, an empty end stands for the period of its type, and not for "no end".</summary>
     private bool KeepsPeriod =>
         _incoming.ValidityEnd is null && row.Type is { ValidFor: not null } && row.Type.Id == row.Ticket?.Type;
@@ -68,6 +79,11 @@ internal sealed class RowMerge(PlannedRow row)
             yield return value;
         }
 
+        foreach (var value in ListEmptiedValues())
+        {
+            yield return value;
+        }
+
         if (row.Type is not null)
         {
             yield return new(ImportedValue.TypeKey, AttendeeFields.Type.Label, row.Type.Id, known?.Type ?? "");
@@ -101,10 +117,25 @@ internal sealed class RowMerge(PlannedRow row)
         }
     }
 
+    /// <inheritdoc cref="EmptyCells.List"/>
+    public IEnumerable<ImportedValue> ListEmptyCells()
+    {
+        if (!row.IsValid)
+        {
+            return [];
+        }
+
+        var stored = new TicketFields(
+            WithoutBarcodes(row.Ticket?.Data ?? []),
+            WithoutBarcodes(row.Ticket?.Metadata ?? [])
+        );
+        return new EmptyCells(row, stored, GivenBooking ?? Booking.None).List();
+    }
+
     /// <summary>
     /// Builds the edit to save. If the attendee already has a ticket, the fields that are not in the file are kept,
-    /// unless they contain a barcode. An empty cell does not clear an existing name, email address, ticket number or
-    /// barcode. A ticket that is not valid in the file is only blocked. A transfer keeps nothing of the former holder.
+    /// unless they contain a barcode. An empty cell clears its value, unless the row keeps that. A ticket that is not
+    /// valid in the file is only blocked. A transfer keeps nothing of the former holder.
     /// </summary>
     public TicketEdit ToEdit()
     {
@@ -121,11 +152,13 @@ internal sealed class RowMerge(PlannedRow row)
 
         var takesStart = !HasSession && Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey);
         var takesEnd = !HasSession && Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod;
+        var cleared = ListClearedKeys();
         return new(
-            Type: row.KeptValues.Contains(ImportedValue.TypeKey) ? null : row.Type?.Id,
-            Barcodes: row.IsTransfer || row.SetsBarcode ? row.ListedBarcodes : null,
-            Booking: MergeBooking(),
-            Fields: MergeFields(known),
+            Type: cleared.Contains(ImportedValue.TypeKey) ? "" : MergeType(),
+            Blocked: row.LiftsBlock ? false : null,
+            Barcodes: MergeBarcodes(),
+            Booking: ClearBooking(MergeBooking(), cleared),
+            Fields: MergeFields(known, cleared),
             Validity: new(
                 takesStart ? _incoming.ValidityStart : known?.ValidityStart,
                 takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
@@ -136,11 +169,30 @@ internal sealed class RowMerge(PlannedRow row)
         );
     }
 
-    private TicketFields MergeFields(CertificateInfo? known)
+    private IEnumerable<ImportedValue> ListEmptiedValues() =>
+        row.Ticket is null ? [] : ListEmptyCells().Where(value => value.Current.Length > 0);
+
+    private List<string> ListClearedKeys() =>
+        [.. ListEmptiedValues().Select(value => value.Key).Where(key => !row.KeptValues.Contains(key))];
+
+    private string? MergeType() => row.KeptValues.Contains(ImportedValue.TypeKey) ? null : row.Type?.Id;
+
+    private BarcodeHash[]? MergeBarcodes()
+    {
+        if (row.RemovedBarcode is { } removed)
+        {
+            return Array.FindAll(row.Ticket!.Barcodes!, barcode => barcode != removed);
+        }
+
+        return row.IsTransfer || row.SetsBarcode ? row.ListedBarcodes : null;
+    }
+
+    private TicketFields MergeFields(CertificateInfo? known, List<string> cleared)
     {
         var data = WithoutBarcodes(known?.Data ?? []);
         var metadata = WithoutBarcodes(known?.Metadata ?? []);
-        foreach (var (key, value) in ListMetadata())
+        var removals = cleared.Select(ImportedValue.FindField).OfType<string>().Select(key => new TextPair(key, ""));
+        foreach (var (key, value) in removals.Concat(ListMetadata()))
         {
             if (!row.KeptValues.IsEmpty && row.KeptValues.Contains(ImportedValue.GetMetadataKey(key)))
             {
@@ -160,7 +212,8 @@ internal sealed class RowMerge(PlannedRow row)
         // The parts follow the name. While the name stays the same, staff may have divided it differently.
         var keepsName = known is not null && (!row.TakesName || known.NameOrEmpty == _incoming.Name.Full);
         var hasParts = row.TakesName && _incoming.Name.Surname.Length > 0;
-        if (!keepsName || (hasParts && TicketHolder.Read(data, metadata).Name.Surname.Length == 0))
+        var gainsParts = keepsName && hasParts && TicketHolder.Read(data, metadata).Name.Surname.Length == 0;
+        if (!keepsName || gainsParts || cleared.Contains(ImportedValue.NameKey))
         {
             (data, metadata) = TicketHolder.Write(data, metadata, _incoming.Name);
         }
@@ -188,6 +241,7 @@ internal sealed class RowMerge(PlannedRow row)
     {
         var followsBuyer =
             _incoming.OwnEmail.Length == 0
+            && !row.HasEmptyCell(AttendeeFields.Email)
             && !row.IsTransfer
             && row.Ticket is { Email: not "" } known
             && known.Email == (known.Booking?.BuyerEmail ?? known.Email);
@@ -198,7 +252,7 @@ internal sealed class RowMerge(PlannedRow row)
 
     private ImportedValue[] ListBookingValues()
     {
-        if (row.Booking is not { } given)
+        if (GivenBooking is not { } given)
         {
             return [];
         }
@@ -216,7 +270,7 @@ internal sealed class RowMerge(PlannedRow row)
     /// <summary>Returns the ticket's booking after the import, or null to leave it as it is.</summary>
     private Booking? MergeBooking()
     {
-        if (row.Booking is not { } given || row.KeptValues.Contains(ImportedValue.BookingKey))
+        if (GivenBooking is not { } given || row.KeptValues.Contains(ImportedValue.BookingKey))
         {
             return null;
         }
@@ -234,6 +288,31 @@ internal sealed class RowMerge(PlannedRow row)
         return taken == current ? null : BookingRules.Merge(_context.Secret, current, taken);
     }
 
+    /// <param name="merged">The result of <see cref="MergeBooking"/>.</param>
+    private Booking? ClearBooking(Booking? merged, List<string> cleared)
+    {
+        if (
+            !cleared.Exists(key =>
+                key is ImportedValue.BookingKey or ImportedValue.BuyerNameKey or ImportedValue.BuyerEmailKey
+            )
+        )
+        {
+            return merged;
+        }
+
+        var booking = merged ?? row.Ticket!.Booking!;
+        var remainder = BookingRules.Create(
+            _context.Secret,
+            cleared.Contains(ImportedValue.BookingKey) ? "" : booking.Reference,
+            cleared.Contains(ImportedValue.BuyerNameKey) ? "" : booking.BuyerName,
+            cleared.Contains(ImportedValue.BuyerEmailKey) ? "" : booking.BuyerEmail
+        );
+        return remainder ?? Booking.None;
+    }
+
+    private Booking? CreateOwnBooking(string name, string email) =>
+        BookingRules.Create(_context.Secret, "", ColumnText.Truncate(name), email);
+
     private bool Takes(ImportField field, string key) =>
         _context.Table.Columns[field] > 0 && !row.KeptValues.Contains(key);
 
@@ -243,7 +322,8 @@ internal sealed class RowMerge(PlannedRow row)
     private bool WritesCategory(bool keepsName)
     {
         var column = _context.Table.Columns[AttendeeFields.Category];
-        return column > 0 && !(keepsName && column == _context.Table.Columns[AttendeeFields.Type]);
+        var isEmptied = _incoming.ExportedTicket is null && row.HasEmptyCell(AttendeeFields.Category);
+        return column > 0 && (!keepsName || isEmptied || column != _context.Table.Columns[AttendeeFields.Type]);
     }
 
     /// <summary>Removes the clear copies of barcodes that earlier imports stored.</summary>

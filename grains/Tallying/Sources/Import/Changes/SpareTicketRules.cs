@@ -19,33 +19,47 @@ internal static class SpareTicketRules
             ticket => draft.Baselines.FindIdentity(ticket.Id),
             StringComparer.Ordinal
         );
-        return draft
+        var byIdentity = draft
             .AllRows.Where(row => !row.HasUniqueKey)
-            .GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal)
+            .ToLookup(row => row.IdentityWithoutNumber, StringComparer.Ordinal);
+        return byIdentity
             .Where(same => same.All(row => row.Incoming.Quantity is 0 || row.CertificateId != Guid.Empty))
             .SelectMany(same => FindSpares(same.Key, [.. same]))
             .Select((spare, index) => spare with { Position = firstPosition + index });
 
         IEnumerable<PlannedRow> FindSpares(string identity, List<PlannedRow> same)
         {
-            var earlier = Enumerable
-                .Range(0, QuantityColumn.MaxPerFile)
-                .Select(occurrence =>
-                    imported[draft.Baselines.HashIdentity(PlannedRow.AddOccurrence(identity, occurrence))]
-                )
-                .TakeWhile((tickets, occurrence) => occurrence <= same.Count || tickets.Any())
-                .SelectMany((tickets, occurrence) => tickets.Select(ticket => (Ticket: ticket, occurrence)))
-                .Where(pair => pair.Ticket is { Revoked: false, Erased: false } && !matched.Contains(pair.Ticket.Id));
-            var sources = same.DistinctBy(row => row.Type?.Id, StringComparer.Ordinal).ToList();
+            var earlier = ListUnmatched(identity, same.Count).ToList();
+
+            // If the attendee's details were corrected too, the spare tickets were imported under the former ones.
+            var next = earlier.Select(pair => pair.Occurrence + 1).Append(same.Count).Max();
+            var beforeCorrection = same.Select(row => FindFormerIdentity(draft, row))
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Where(former => !byIdentity.Contains(former))
+                .SelectMany(former => ListUnmatched(former, same.Count));
+            earlier.AddRange(beforeCorrection.Select((pair, index) => (pair.Ticket, next + index)));
+
+            var sources = same.DistinctBy(row => (row.Type?.Id, row.Ticket?.Type, row.Ticket?.BlockedBy)).ToList();
             foreach (var (ticket, occurrence) in earlier)
             {
-                // The file says nothing about a type that it does not list.
-                if (sources.Find(row => row.Type is null || row.Type.Id == ticket.Type) is { } source)
+                if (FindSource(sources, ticket) is { } source)
                 {
+                    matched.Add(ticket.Id);
                     yield return CreateSpare(source, ticket, occurrence);
                 }
             }
         }
+
+        IEnumerable<(CertificateInfo Ticket, int Occurrence)> ListUnmatched(string identity, int rowCount) =>
+            Enumerable
+                .Range(0, QuantityColumn.MaxPerFile)
+                .Select(occurrence =>
+                    imported[draft.Baselines.HashIdentity(PlannedRow.AddOccurrence(identity, occurrence))]
+                )
+                .TakeWhile((tickets, occurrence) => occurrence <= rowCount || tickets.Any())
+                .SelectMany((tickets, occurrence) => tickets.Select(ticket => (Ticket: ticket, Occurrence: occurrence)))
+                .Where(pair => pair.Ticket is { Revoked: false, Erased: false } && !matched.Contains(pair.Ticket.Id));
     }
 
     /// <summary>Exchanges equal tickets between rows, so that blocked ones are cancelled first, then unused.</summary>
@@ -55,7 +69,9 @@ internal static class SpareTicketRules
         foreach (var same in groups)
         {
             var tickets = same.Select(row => row.Ticket!)
-                .OrderBy(ticket => (ticket.Blocked, !draft.Known.Used.Contains(ticket.Id)))
+                .OrderBy(ticket =>
+                    (ticket.Blocked, ticket.BlockedBy is not BlockOrigin.Import, !draft.Known.Used.Contains(ticket.Id))
+                )
                 .ToList();
             var kept = tickets.Take(same.Count(row => row.IsValid)).Select(ticket => ticket.Id).ToHashSet();
             var misplaced = same.Where(row => row.IsValid != kept.Contains(row.CertificateId))
@@ -83,6 +99,31 @@ internal static class SpareTicketRules
             )
             .Where(row => identities.Contains(row.IdentityWithoutNumber))
             .Concat(spares);
+    }
+
+    /// <summary>
+    /// Returns the row that no longer covers a ticket. The file says nothing about a type that it does not list, unless
+    /// a row has had that type, or has taken a blocked ticket in its place.
+    /// </summary>
+    private static PlannedRow? FindSource(List<PlannedRow> rows, CertificateInfo spare) =>
+        rows.Find(row => row.Type is null || row.Type.Id == spare.Type)
+        ?? rows.Find(row => row.Ticket is { } own && (own.Type == spare.Type || own.BlockedBy is BlockOrigin.Import));
+
+    /// <summary>Returns the identity that a row had before its name or address was corrected, or null.</summary>
+    private static string? FindFormerIdentity(PlanDraft draft, PlannedRow row)
+    {
+        if (
+            row
+            is not { Ticket: { } ticket, Evidence: MatchEvidence.Answer or MatchEvidence.Name or MatchEvidence.Booking }
+        )
+        {
+            return null;
+        }
+
+        var key = draft.Tickets.GetKey(ticket);
+        return row.Evidence is MatchEvidence.Answer || key.Name == row.Key.Name
+            ? (row.Incoming with { Key = key, Booking = ticket.Booking }).IdentityWithoutNumber
+            : null;
     }
 
     private static PlannedRow CreateSpare(PlannedRow source, CertificateInfo ticket, int occurrence) =>

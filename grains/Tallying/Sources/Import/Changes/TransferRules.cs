@@ -165,7 +165,8 @@ internal static class TransferRules
         }
 
         var emailKey = ImportedValue.GetMetadataKey(HolderKeys.Email);
-        return row.ListValues().Any(value => value.Key == emailKey) ? emailKey : ImportedValue.BuyerEmailKey;
+        var hasEmail = row.ListValues().Any(value => value.Key == emailKey && value.InFile.Length > 0);
+        return hasEmail ? emailKey : ImportedValue.BuyerEmailKey;
     }
 
     private static List<string> ListPersonalKeys(PlannedRow row) =>

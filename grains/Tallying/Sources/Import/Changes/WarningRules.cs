@@ -29,6 +29,30 @@ internal static class WarningRules
             });
     }
 
+    /// <summary>These warnings come in addition, so that no other reason for a review hides them.</summary>
+    public static IEnumerable<PlannedRow> WarnAboutChangesAtTheDoor(PlanDraft draft)
+    {
+        return draft
+            .Rows.Where(row => row is { IsImported: true, Ticket: not null })
+            .Select(row => row.Warn(FindBlockWarning(row)).Warn(FindBarcodeWarning(row)));
+
+        static ImportProblem? FindBlockWarning(PlannedRow row) =>
+            row switch
+            {
+                { LiftsBlock: true } => AttendeeRowProblems.Unblocked,
+                { Ticket.Blocked: true } => AttendeeRowProblems.StillBlocked,
+                _ => null,
+            };
+
+        static ImportProblem? FindBarcodeWarning(PlannedRow row) =>
+            row switch
+            {
+                { RemovedBarcode: not null } => AttendeeRowProblems.BarcodeRemoved,
+                _ when EmptyCells.LacksBarcodeOfTicket(row) => AttendeeRowProblems.BarcodeKept,
+                _ => null,
+            };
+    }
+
     /// <summary>Leaving a row out looks like a cancellation, but does nothing to an existing ticket.</summary>
     public static IEnumerable<PlannedRow> WarnIfSkippedRowKeepsTicket(PlanDraft draft)
     {
@@ -123,10 +147,10 @@ internal static class WarningRules
     {
         if (row.IsTransfer)
         {
-            return known.Blocked ? AttendeeRowProblems.StillBlocked : null;
+            return null;
         }
 
-        if (old.Name.Length > 0 && row.TakesName && old.Name != row.Key.Name)
+        if (old.Name.Length > 0 && old.Name != row.Key.Name && (row.TakesName || new RowMerge(row).ClearsName))
         {
             return new("renamed", Translatable("The name was {name}. The ticket stays valid.", known.Name));
         }
@@ -134,11 +158,6 @@ internal static class WarningRules
         if (row.ReplacesBarcode)
         {
             return AttendeeRowProblems.BarcodeChanged;
-        }
-
-        if (known.Blocked)
-        {
-            return AttendeeRowProblems.StillBlocked;
         }
 
         if (row.HasLostLeadingZeros)

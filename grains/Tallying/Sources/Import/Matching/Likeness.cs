@@ -19,10 +19,34 @@ internal static class Likeness
         return HolderChangeRules.Classify(owner, new(row.Result.Name, row.Key.Email)) is HolderChange.None;
     }
 
+    /// <summary>Returns whether the names would count as one if the addresses were the same.</summary>
+    public static bool HasSameNameRespelt(PlannedRow row)
+    {
+        const string Address = "same@example.org";
+        var owner = new TicketOwner(CorrectionPairing.GetName(row.Ticket!), Address);
+        return HolderChangeRules.Classify(owner, new(CorrectionPairing.GetName(row), Address)) is HolderChange.None;
+    }
+
+    /// <summary>Returns whether the addresses differ at most in a typo or in their domain.</summary>
+    public static bool HasSimilarEmail(PlannedRow row) =>
+        row.Key.Email.Length > 0
+        && (row.Key.Email.Split('@')[0] == GetTicketEmail(row).Split('@')[0] || HasTypoInEmail(row));
+
+    /// <remarks>Addresses that are numbered belong to different people.</remarks>
+    public static bool HasTypoInEmail(PlannedRow row) =>
+        HolderChangeRules.DifferByOneTypo(row.Key.Email, GetTicketEmail(row))
+        && row.Key.Email.Where(char.IsDigit).SequenceEqual(GetTicketEmail(row).Where(char.IsDigit));
+
     public static bool IsOtherPurchase(PlannedRow row) =>
-        Differ(row.Key.TicketNumber, PersonKey.NormalizeNumber(row.Ticket!.Reference))
-        || (row.Barcode is not null && row.Ticket!.Barcodes is { Length: > 0 })
-        || Differ(row.Booking?.Reference ?? "", row.Ticket!.Booking?.Reference ?? "");
+        HasOtherTicketNumber(row) || HasOtherBarcode(row) || HasOtherBooking(row);
+
+    public static bool HasOtherTicketNumber(PlannedRow row) =>
+        Differ(row.Key.TicketNumber, PersonKey.NormalizeNumber(row.Ticket!.Reference));
+
+    public static bool HasOtherBarcode(PlannedRow row) => row.Barcode is not null && TicketIndex.HasBarcode(row.Ticket);
+
+    public static bool HasOtherBooking(PlannedRow row) =>
+        Differ(row.Booking?.Reference ?? "", row.Ticket!.Booking?.Reference ?? "");
 
     public static string GetTicketEmail(PlannedRow row) => row.Ticket!.Recipient.ToLowerInvariant();
 

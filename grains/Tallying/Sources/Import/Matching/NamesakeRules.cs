@@ -55,7 +55,7 @@ internal static class NamesakeRules
             .Tickets.Candidates.Where(ticket => ticket is { Revoked: false, Erased: false })
             .ExceptBy(matched.Select(row => row.CertificateId), ticket => ticket.Id)
             .Count();
-        if (missingCount < Math.Max(MinSizeOfOtherList, matched.Count / 10))
+        if (!SuggestsOtherList(missingCount, matched.Count))
         {
             return [];
         }
@@ -78,6 +78,10 @@ internal static class NamesakeRules
         static PlannedRow Separate(PlannedRow row) =>
             CanBeToldApart(row) ? row.Unmatch() : row.Unmatch().Refuse(AttendeeRowProblems.NameTaken);
     }
+
+    /// <summary>Returns whether so many attendees are missing from a file that they may come from another list.</summary>
+    public static bool SuggestsOtherList(int missingCount, int matchedCount) =>
+        missingCount >= Math.Max(MinSizeOfOtherList, matchedCount / 10);
 
     private static bool IsDoubtfulPurchase(PlannedRow row, PersonKey ticket)
     {

@@ -53,8 +53,17 @@ internal static class PersonRules
         var otherTickets = tickets
             .Where(ticket => !ticket.Revoked)
             .ExceptBy(byNumber.Select(row => row.CertificateId), ticket => ticket.Id);
+
+        // If a name is on both sides, its address has changed, which is left to the rules for corrections.
+        var onBothSides = otherRows
+            .Select(row => row.Key.Name)
+            .Intersect(otherTickets.Select(GetName), StringComparer.Ordinal)
+            .ToHashSet(StringComparer.Ordinal);
         var byEmail = Pair(otherRows, row => row.Key.Email, otherTickets, ticket => draft.Tickets.GetKey(ticket).Email)
-            .FindAll(row => !Likeness.HasOtherNumber(row, numbers));
+            .FindAll(row => !Likeness.HasOtherNumber(row, numbers))
+            .FindAll(row =>
+                row.Key.Name == GetName(row.Ticket!) || !onBothSides.Overlaps([row.Key.Name, GetName(row.Ticket!)])
+            );
         List<PlannedRow> likely = [.. byNumber, .. byEmail.Where(Likeness.IsCorrection)];
         var strangers = SamePersonQuestion.FindOthers(
             draft,
@@ -65,7 +74,11 @@ internal static class PersonRules
         );
 
         // Nothing tells a nickname from a relative who shares the address.
-        var possible = byEmail.FindAll(row => !Likeness.IsCorrection(row) && Likeness.SharesPartOfName(row));
+        var listedNames = ListMatchedNames(draft, draft.Rows.Concat(likely));
+        var respelt = new SimilarNames(rows.Select(row => row.Result.Name));
+        var possible = byEmail
+            .FindAll(row => !Likeness.IsCorrection(row) && MayBeRenamed(row, listedNames))
+            .FindAll(row => respelt.ListLike(row.Ticket!.NameOrEmpty).All(name => name == row.Result.Name));
         var relatives = SamePersonQuestion.FindOthers(
             draft,
             "shared-addresses",
@@ -76,29 +89,48 @@ internal static class PersonRules
 
         // A rejected match is recorded first too, because that reserves its ticket.
         return [.. likely, .. possible, .. strangers.Concat(relatives).Select(row => row.Unmatch())];
+
+        string GetName(CertificateInfo ticket) => draft.Tickets.GetKey(ticket).Name;
     }
+
+    /// <summary>Returns the names on the tickets that rows have taken.</summary>
+    public static HashSet<string> ListMatchedNames(PlanDraft draft, IEnumerable<PlannedRow> rows) =>
+        rows.Select(row => row.Ticket)
+            .OfType<CertificateInfo>()
+            .Select(ticket => draft.Tickets.GetKey(ticket).Name)
+            .ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>The spare ticket of a relative who is still in the file, or who has cancelled, is not the row's.</summary>
+    public static bool MayBeRenamed(PlannedRow row, HashSet<string> listedNames) =>
+        Likeness.SharesPartOfName(row)
+        && row.Ticket is { BlockedBy: not BlockOrigin.Import } ticket
+        && !listedNames.Contains(NameKey.From(ticket.NameOrEmpty));
 
     /// <summary>A row keeps the ticket that was created under its name, and a withdrawn one stays withdrawn.</summary>
-    private static bool HasOwnTicket(PlanDraft draft, PlannedRow row) =>
+    public static bool HasOwnTicket(PlanDraft draft, PlannedRow row) =>
         draft.Ids.FindCreatedFor(row) is { } own && (own.Revoked || own.Erased || draft.Tickets.GetKey(own) == row.Key);
 
-    /// <summary>Returns the unmatched rows with a name that no ticket number will match.</summary>
-    private static IEnumerable<PlannedRow> ListNamedRows(PlanDraft draft)
+    /// <summary>Returns the unmatched rows that no ticket number will match.</summary>
+    public static IEnumerable<PlannedRow> ListRows(PlanDraft draft)
     {
         var numbers = ListTicketNumbers(draft.Tickets.Candidates.Select(draft.Tickets.GetKey));
-        return draft.UnmatchedRows.Where(row => row.Key.Name.Length > 0 && !numbers.Contains(row.Key.TicketNumber));
+        return draft.UnmatchedRows.Where(row => !numbers.Contains(row.Key.TicketNumber));
     }
 
-    /// <summary>Returns the unmatched tickets with a name whose number and barcode are not in the file.</summary>
-    private static IEnumerable<CertificateInfo> ListNamedTickets(PlanDraft draft)
+    /// <summary>Returns the unmatched tickets whose number and barcode are not in the file.</summary>
+    public static IEnumerable<CertificateInfo> ListTickets(PlanDraft draft)
     {
         var numbers = ListTicketNumbers(draft.Rows.Select(row => row.Key));
         return draft.FreeTickets.Where(ticket =>
-            draft.Tickets.GetKey(ticket) is { Name: not "" } key
-            && !numbers.Contains(key.TicketNumber)
-            && !draft.BarcodeOwners.IsListed(ticket)
+            !numbers.Contains(draft.Tickets.GetKey(ticket).TicketNumber) && !draft.BarcodeOwners.IsListed(ticket)
         );
     }
+
+    private static IEnumerable<PlannedRow> ListNamedRows(PlanDraft draft) =>
+        ListRows(draft).Where(row => row.Key.Name.Length > 0);
+
+    private static IEnumerable<CertificateInfo> ListNamedTickets(PlanDraft draft) =>
+        ListTickets(draft).Where(ticket => draft.Tickets.GetKey(ticket).Name.Length > 0);
 
     private static HashSet<string> ListTicketNumbers(IEnumerable<PersonKey> keys) =>
         keys.Select(key => key.TicketNumber).Where(number => number.Length > 0).ToHashSet(StringComparer.Ordinal);

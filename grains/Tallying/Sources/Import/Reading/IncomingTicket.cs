@@ -31,7 +31,7 @@ public sealed record IncomingTicket
 
     public DateTimeOffset? ValidityEnd { get; init; }
 
-    /// <summary>The row's ticket type, or null to keep the attendee's current type.</summary>
+    /// <summary>The row's ticket type, or null if it states none.</summary>
     public TicketType? Type { get; init; }
 
     /// <summary>The row's session, or null to keep the ticket's current one.</summary>

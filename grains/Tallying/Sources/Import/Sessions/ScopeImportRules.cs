@@ -50,7 +50,7 @@ internal static class ScopeImportRules
     public static LocalizableText WithHint(LocalizableText question) =>
         JoinSentences([question, SessionScopes.Explain(SessionScope.NotChosen)]);
 
-    /// <summary>Like any empty cell, one in the column of sessions leaves an existing ticket as it is.</summary>
+    /// <summary>An empty cell in the column of sessions leaves an existing ticket as it is.</summary>
     public static IEnumerable<PlannedRow> AskAboutEmptyCells(PlanDraft draft)
     {
         if (draft.Known.Sessions.Count == 0 || draft.Table.Columns.GetValueOrDefault(AttendeeFields.Session) == 0)

@@ -31,7 +31,7 @@ internal static class SessionImportRules
     public static ImportRule WithinEachSession(params ImportRule[] rules) =>
         draft => draft.SplitBySession().SelectMany(part => rules.SelectMany(rule => rule(part)));
 
-    /// <summary>Like any empty cell, a missing session keeps what the ticket has.</summary>
+    /// <summary>A missing session keeps what the ticket has, because without one it would admit to all.</summary>
     public static IEnumerable<PlannedRow> SamePersonWithoutSession(PlanDraft draft) =>
         PairAcrossSessions(draft, row => row.SessionId is null);
 
@@ -104,7 +104,7 @@ internal static class SessionImportRules
             row switch
             {
                 { SessionId: null, Ticket: null, SetsScope: false } when hasColumn => row.Warn(s_missing),
-                { SessionId: null, Ticket.SessionId: not null, HasUniqueKey: false } => row.Warn(s_kept),
+                { SessionId: null, Ticket.SessionId: not null } when hasColumn || !row.HasUniqueKey => row.Warn(s_kept),
                 { SessionId: { } id, JoinsSession: true } => row.Warn(FindWarning(known.Sessions[id]))
                     .Warn(known.Used.Contains(row.CertificateId) ? s_used : null),
                 _ => row,

@@ -232,8 +232,11 @@ internal sealed class ShopTicketMerge
     private bool? MergeBlock(ShopTicketState state)
     {
         var isBlocked = _current is { Blocked: true };
-        var isOurBlock = isBlocked && (_before.Knows(ShopField.Block) || _match.IsBlockedByImport);
         var blocks = state != ShopTicketState.Valid;
+
+        // An outdated file would otherwise lift its block from a ticket that the shop has withdrawn too.
+        var takesOver = blocks && _current is { BlockedBy: BlockOrigin.Import };
+        var isOurBlock = isBlocked && (_before.Knows(ShopField.Block) || _match.IsBlockedByImport || takesOver);
         var isNewState = !_before.Has(ShopField.State, $"{state}");
         if (isNewState)
         {
@@ -263,7 +266,7 @@ internal sealed class ShopTicketMerge
             _after.Add(ShopField.Block, "");
         }
 
-        return blocks == isBlocked ? null : blocks;
+        return blocks == isBlocked && !takesOver ? null : blocks;
     }
 
     /// <summary>

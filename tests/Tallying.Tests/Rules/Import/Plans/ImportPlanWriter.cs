@@ -63,7 +63,7 @@ internal sealed partial class ImportPlanWriter
             parts.Add($"data {Join(edit.Fields!.Data)}");
             parts.Add($"metadata {Join(edit.Fields.Metadata)}");
             parts.Add($"baseline {string.Join(' ', row.ListValues().Select(value => value.Key))}");
-            parts.Add($"type {edit.Type ?? "-"}");
+            parts.Add(edit.Type is "" ? "type none" : $"type {edit.Type ?? "-"}");
             if (edit.Booking is { } booking)
             {
                 parts.Add($"booking {booking.Id} ({booking.Reference}|{booking.BuyerName}|{booking.BuyerEmail})");

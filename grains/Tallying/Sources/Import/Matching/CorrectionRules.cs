@@ -1,0 +1,115 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Asks before a row gets a new ticket, if it may correct an attendee who is missing from the file.</summary>
+internal static class CorrectionRules
+{
+    public static IEnumerable<PlannedRow> AskIfCorrected(PlanDraft draft)
+    {
+        if (CreatePairing(draft) is not { } pairing)
+        {
+            return [];
+        }
+
+        var pairs = pairing.ByNameAndAddress();
+        var renumbered = pairing.ByAllButNumber();
+        if (pairs.Count + renumbered.Count == 0)
+        {
+            return [];
+        }
+
+        var matchedCount = draft.Rows.Count(row => row.Ticket is not null);
+        var missingCount = draft
+            .FreeTickets.ExceptBy(pairs.Concat(renumbered).Select(row => row.CertificateId), ticket => ticket.Id)
+            .Count(ticket => ticket is { Revoked: false, Blocked: false } && MayBeFromThisList(draft, ticket));
+        var isComplete = !NamesakeRules.SuggestsOtherList(missingCount, matchedCount);
+        var isSameList =
+            missingCount == 0 || (matchedCount > 0 && (isComplete || matchedCount * 2 >= draft.Rows.Count()));
+
+        // In a file of recent sales, another number under a known name is a second purchase.
+        if (!isComplete || matchedCount == 0)
+        {
+            renumbered.Clear();
+        }
+
+        renumbered.RemoveAll(row => !MayBeFromThisList(draft, row.Ticket!));
+        var newAddresses = pairs.Where(KeepsName).Select(GetAddresses).ToHashSet();
+        var byIsLikely = pairs.ToLookup(IsLikely);
+        List<PlannedRow> others =
+        [
+            .. SamePersonQuestion.FindOthers(
+                draft,
+                "corrections",
+                Translatable("Attendees whose name or email address seems to have changed"),
+                byIsLikely[true],
+                SamePersonQuestion.SamePerson
+            ),
+            .. SamePersonQuestion.FindOthers(
+                draft,
+                "possible-corrections",
+                Translatable("Rows that resemble an attendee who is not in this file"),
+                byIsLikely[false],
+                byIsLikely[false].Any(row => MayBeFromThisList(draft, row.Ticket!))
+                    ? null
+                    : SamePersonQuestion.OtherPerson
+            ),
+            .. SamePersonQuestion.FindOthers(
+                draft,
+                "changed-numbers",
+                Translatable("Attendees whose ticket number or booking reference seems to have changed"),
+                renumbered,
+                SamePersonQuestion.SamePerson
+            ),
+        ];
+
+        // A rejected match is recorded first too, because that reserves its ticket.
+        return [.. pairs, .. renumbered, .. others.Select(row => row.Unmatch())];
+
+        // Nothing tells a nickname from a relative, or another list's namesake from a new address.
+        bool IsLikely(PlannedRow row)
+        {
+            var isAddressExplained = !Likeness.HasOtherEmail(row) || newAddresses.Contains(GetAddresses(row));
+            var fitsList = isSameList && isAddressExplained && MayBeFromThisList(draft, row.Ticket!);
+            return Likeness.HasSameNameRespelt(row) && (fitsList || Likeness.HasSimilarEmail(row));
+        }
+    }
+
+    private static CorrectionPairing? CreatePairing(PlanDraft draft)
+    {
+        if (!draft.FreeTickets.Any() || !draft.UnmatchedRows.Any())
+        {
+            return null;
+        }
+
+        // A row that is refused or left out still stands for its attendee's ticket.
+        var mentioned = draft
+            .AllRows.Where(row => row.Ticket is null && row.SessionId == draft.SessionId)
+            .Where(row => row.Result.Problem is not null || !row.Incoming.TakesPart)
+            .Select(row => row.Key)
+            .ToHashSet();
+        var tickets = PersonRules
+            .ListTickets(draft)
+            .Where(ticket => !mentioned.Contains(draft.Tickets.GetKey(ticket)))
+            .OrderBy(ticket => (ticket.Revoked, ticket.Blocked));
+        var rows = PersonRules
+            .ListRows(draft)
+            .Where(row => !PersonRules.HasOwnTicket(draft, row))
+            .OrderBy(row => !row.IsValid)
+            .ThenBy(row => row.Key.TicketNumber, StringComparer.Ordinal);
+        return new(draft, [.. rows], [.. tickets]);
+    }
+
+    /// <summary>A ticket from a sign-up, or one with a number that the file has no column for, has another source.</summary>
+    private static bool MayBeFromThisList(PlanDraft draft, CertificateInfo ticket)
+    {
+        var columns = draft.Table.Columns;
+        var hasKeyColumn = columns[AttendeeFields.TicketNumber] > 0 || columns[AttendeeFields.Barcode] > 0;
+        var hasKey = ticket.Reference.Length > 0 || TicketIndex.HasBarcode(ticket);
+        return (hasKeyColumn || !hasKey) && draft.Baselines.FindIdentity(ticket.Id) is not null;
+    }
+
+    private static bool KeepsName(PlannedRow row) =>
+        NameKey.AreSame(CorrectionPairing.GetName(row), CorrectionPairing.GetName(row.Ticket!));
+
+    private static (string Old, string New) GetAddresses(PlannedRow row) =>
+        (Likeness.GetTicketEmail(row), row.Key.Email);
+}

@@ -1,0 +1,256 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Tests.Rules;
+
+/// <summary>Tests corrected versions of a list. In these files, a vertical bar separates the lines.</summary>
+public sealed class ImportCorrectionTests
+{
+    private const string Family = "Name;Email|Ada Veld;home@example.org|Tom Veld;home@example.org";
+    private const string Paid = "Name;Status|Ada Veld;Paid";
+    private const string Cancelled = "Name;Status|Ada Veld;Cancelled";
+    private const string Barcode = "zzndgffgyw4tdgcacx6bb3bgemq69cxj";
+
+    private readonly SimulatedEvent _event = new();
+
+    private List<CertificateInfo> Tickets => _event.Tickets.List().FindAll(ticket => !ticket.Revoked);
+
+    private CertificateInfo Ticket => Assert.Single(Tickets);
+
+    [Theory]
+    [InlineData(Family, "Name;Email|Ada Veld;new@example.net|Tom Veld;new@example.net")]
+    [InlineData(Family, "Name;Email|Ada Veld;ada@example.net|Tom Veld;home@example.org")]
+    [InlineData(Family, "Name;Email|Ada Velt;new@example.net|Tom Veld;new@example.net")]
+    [InlineData(Family, "Name;Email|Ada Velt;home@example.org|Tom Velt;home@example.org")]
+    [InlineData(
+        "Name;Email|Ada Veld;a@example.org|Tom Veld;t@example.org",
+        "Name;Email|Ada Veld;t@example.org|Tom Veld;a@example.org"
+    )]
+    [InlineData(
+        "Name;Buyer email|Ada Veld;a@example.org|Tom Veld;a@example.org",
+        "Name;Buyer email|Ada Veld;new@example.net|Tom Veld;new@example.net"
+    )]
+    [InlineData(
+        "Buyer name;Buyer email|Jo Falk;a@example.org|Jo Falk;a@example.org",
+        "Buyer name;Buyer email|Jo Falk;new@example.net|Jo Falk;new@example.net"
+    )]
+    [InlineData(
+        "Buyer email;Ticket type|jo@exmaple.org;Day|jo@exmaple.org;Day",
+        "Buyer email;Ticket type|jo@example.org;Day|jo@example.org;Day"
+    )]
+    [InlineData("Name;Email;Qty|Ada Veld;a@example.org;3", "Name;Email;Qty|Ada Veld;new@example.net;3")]
+    [InlineData("Name;Email;Qty|Ada Veld;a@example.org;3", "Name;Email;Qty|Ada Veld;;3")]
+    [InlineData("Name;Ticket number|Ada Veld;T-1|Bo Kern;T-2", "Name;Ticket number|Ada Veld;T-7|Bo Kern;T-2")]
+    [InlineData("Name;Order code|Ada Veld;A1|Bo Kern;B2", "Name;Order code|Ada Veld;A7|Bo Kern;B2")]
+    public void Reimport_RowThatMayBeACorrection_AsksAndSuggestsTheSameTicket(string first, string second)
+    {
+        Import(first);
+        var ids = Tickets.ConvertAll(ticket => ticket.Id);
+        Assert.Contains(Plan(second, acceptsSuggestions: false).Questions, question => IsOpenAboutPerson(question));
+
+        var plan = Import(second);
+
+        Assert.Equal(ids.Order(), Tickets.Select(ticket => ticket.Id).Order());
+        Assert.All(plan.Rows, row => Assert.Equal(row.Key, PersonKey.From(_event.Tickets[row.CertificateId])));
+        Assert.All(Import(second).Rows, row => Assert.Equal(ImportOutcome.Unchanged, row.Result.Outcome));
+
+        static bool IsOpenAboutPerson(ImportQuestion question) =>
+            question is { Answer: null, Id: "corrections" or "changed-numbers" };
+    }
+
+    [Fact]
+    public void Import_NamesakeInAnotherList_HasNoSuggestion()
+    {
+        const string Other = "Name;Email|Ada Veld;ada@example.net|Eva Blanc;eva@example.net";
+        Import(Family);
+
+        Assert.Equal(
+            "possible-corrections",
+            Assert.Single(Plan(Other).Questions, question => question.Answer is null).Id
+        );
+        Import(Other, ("possible-corrections", "separate"));
+
+        Assert.Equal(4, Tickets.Count);
+        Assert.Empty(Plan(Other).Questions);
+    }
+
+    [Fact]
+    public void Reimport_AddressAndQuantityCorrectedTogether_BlocksTheSpareTicketUntilItIsNeeded()
+    {
+        Import("Name;Email;Qty|Ada Veld;old@example.org;3");
+
+        Import("Name;Email;Qty|Ada Veld;new@example.net;1");
+        Assert.Equal("new@example.net", Assert.Single(Tickets, ticket => !ticket.Blocked).Booking?.BuyerEmail);
+        Import("Name;Email;Qty|Ada Veld;new@example.net;3");
+
+        Assert.Equal(3, Tickets.Count);
+        Assert.All(Tickets, ticket => Assert.Equal((false, "new@example.net"), (ticket.Blocked, ticket.Email)));
+    }
+
+    [Theory]
+    [InlineData(Paid)]
+    [InlineData("Name|Ada Veld")]
+    public void Reimport_RowIsValidAgain_LiftsTheImportsBlock_AndAnUndoPutsItBack(string file)
+    {
+        Import(Paid);
+        Import(Cancelled);
+        _event.Tickets.Change(Ticket.Id, new(Note: "Asked for a refund"));
+        _event.Tickets.Replace(Ticket.Id);
+
+        Assert.Equal("Updated unblocked", Describe(Import(file)));
+        Assert.False(Ticket.Blocked);
+
+        Assert.Equal([UndoOutcome.Restored], _event.Undo());
+        Assert.Equal((true, BlockOrigin.Import), (Ticket.Blocked, Ticket.BlockedBy));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Reimport_BlockThatStaffHaveSetToo_Stays(bool isStaffFirst)
+    {
+        Import(Paid);
+        if (isStaffFirst)
+        {
+            _event.Tickets.Change(Ticket.Id, new(Blocked: true));
+            Import(Cancelled);
+        }
+        else
+        {
+            Import(Cancelled);
+            _event.Tickets.Change(Ticket.Id, new(Blocked: true));
+        }
+
+        Assert.Equal("Unchanged still_blocked", Describe(Import(Paid)));
+    }
+
+    [Fact]
+    public void Reimport_BlockOfUnknownOrigin_AsksAndSuggestsKeepingIt()
+    {
+        Import(Paid);
+        _event.Tickets.Change(Ticket.Id, new(Blocked: true, BlockedBy: BlockOrigin.Unknown));
+
+        Assert.Contains(Plan(Paid, acceptsSuggestions: false).Questions, question =>
+            question is { Id: "unknown-blocks", Answer: null }
+        );
+        Assert.Equal("Unchanged still_blocked", Describe(Import(Paid)));
+        Assert.Equal("Updated unblocked", Describe(Import(Paid, ("unknown-blocks", "unblock"))));
+    }
+
+    [Theory]
+    [InlineData(Paid)]
+    [InlineData("Name;Status|Ada Velt;Paid")]
+    public void Reimport_RowOfARevokedTicket_IsRefusedWithTheReason(string file)
+    {
+        Import(Paid);
+        _event.Tickets.Revoke(Ticket.Id);
+
+        Assert.Equal("Refused certificate_revoked", Describe(Import(file)));
+    }
+
+    [Theory]
+    [InlineData("Email", "ada@example.org")]
+    [InlineData("Company", "ACME")]
+    [InlineData("Latin name", "Ada V")]
+    [InlineData("Ticket type", "Crew")]
+    [InlineData("Valid until", "2090-06-01")]
+    [InlineData("Order code", "A1")]
+    [InlineData("Buyer name", "Jo Falk")]
+    [InlineData("Buyer email", "jo@example.org")]
+    [InlineData("Barcode", Barcode)]
+    public void Reimport_EmptiedCell_ClearsTheImportedValue_ButAMissingColumnDoesNot(string header, string value)
+    {
+        var filled = $"Ticket number;Name;{header}|T-1;Ada Veld;{value}";
+        var emptied = $"Ticket number;Name;{header}|T-1;Ada Veld;";
+        Import(emptied);
+        var blank = DescribeTicket();
+        Import(filled);
+        var full = DescribeTicket();
+        Assert.NotEqual(blank, full);
+
+        Assert.Single(Import(emptied).Rows, row => !row.Result.Changes.IsEmpty);
+        Assert.Equal(blank, DescribeTicket());
+
+        _event.Undo();
+        Import("Ticket number;Name|T-1;Ada Veld");
+        Assert.Equal(full, DescribeTicket());
+    }
+
+    [Fact]
+    public void Reimport_EmptiedNameAndNumber_AreCleared()
+    {
+        Import($"Barcode;Name;Ticket number|{Barcode};Ada Veld;T-1");
+
+        Assert.Equal("Updated renamed", Describe(Import($"Barcode;Name;Ticket number|{Barcode};;")));
+
+        Assert.Empty(Ticket.Data.Concat(Ticket.Metadata));
+    }
+
+    [Fact]
+    public void Reimport_EmptyCellsThatStaffHaveFilled_KeepsThemWithoutAnOpenQuestion()
+    {
+        const string Rows = "Ticket number;Name;Email;Ticket type|T-1;Ada Veld;;";
+        Import(Rows);
+        _event.Tickets.Change(Ticket.Id, new(Email: "desk@example.org", Type: "vip"));
+
+        Assert.DoesNotContain(Plan(Rows, acceptsSuggestions: false).Questions, question => question.Answer is null);
+        Assert.Equal("Unchanged change_kept", Describe(Import(Rows)));
+    }
+
+    [Fact]
+    public void Import_EmptyCellOverAValueOfUnknownOrigin_Asks()
+    {
+        const string Rows = "Ticket number;Name;Email|T-1;Ada Veld;";
+        var fields = new TicketFields(
+            [new("name", "Ada Veld")],
+            [new("reference", "T-1"), new("email", "a@example.org")]
+        );
+        _event.Tickets.Issue(Guid.NewGuid(), new(Fields: fields));
+
+        Assert.Equal("differences", Assert.Single(Plan(Rows, acceptsSuggestions: false).Questions).Id);
+        Import(Rows, ("differences", "file"));
+
+        Assert.Empty(Ticket.Email);
+    }
+
+    [Fact]
+    public void Reimport_InvalidAddress_IsNoEmptyCell()
+    {
+        Import("Ticket number;Name;Email|T-1;Ada Veld;ada@example.org");
+
+        Import("Ticket number;Name;Email|T-1;Ada Veld;ada at home");
+
+        Assert.Equal("ada@example.org", Ticket.Email);
+    }
+
+    private static string Describe(ImportPlan plan)
+    {
+        var row = Assert.Single(plan.Rows).Result;
+        var problems = row.Warnings.Prepend(row.Problem).OfType<ImportProblem>();
+        return string.Join(' ', problems.Select(problem => problem.Code).Prepend($"{row.Outcome}"));
+    }
+
+    private static ImportTable CreateTable(string file) =>
+        SimulatedEvent.CreateTable(file.Split('|').Select(line => line.Split(';')));
+
+    private string DescribeTicket() =>
+        ColumnTypes.ToJson(
+            new
+            {
+                Content = Ticket.GetContent(),
+                Ticket.Type,
+                Ticket.Booking,
+                Ticket.Barcodes,
+            }
+        );
+
+    private ImportPlan Plan(string file, bool acceptsSuggestions = true) =>
+        _event.Plan(CreateTable(file) with { AcceptsSuggestions = acceptsSuggestions });
+
+    private ImportPlan Import(string file, params (string Id, string Answer)[] answers)
+    {
+        var given = answers.ToImmutableDictionary(pair => pair.Id, pair => pair.Answer, StringComparer.Ordinal);
+        var plan = _event.Plan(CreateTable(file) with { Answers = given });
+        _event.Apply(plan);
+        return plan;
+    }
+}
