@@ -153,7 +153,10 @@ public sealed class CorrectedImportTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     private Task<string> ExportAsync() =>
-        _campaign.StaffClient.GetStringAsync($"/api/campaigns/{_campaign.Slug}/attendance.csv".ToUri(), Cancellation);
+        _campaign.StaffClient.GetStringAsync(
+            $"/api/campaigns/{_campaign.Slug}/attendance.csv?status=all".ToUri(),
+            Cancellation
+        );
 
     private async Task<List<Dictionary<string, string>>> ReadExportAsync()
     {

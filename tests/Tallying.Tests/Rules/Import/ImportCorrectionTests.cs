@@ -222,6 +222,18 @@ public sealed class ImportCorrectionTests
         Assert.Equal("ada@example.org", Ticket.Email);
     }
 
+    [Theory]
+    [InlineData("Last day;Entries left")]
+    [InlineData("Dernier jour;Entrées restantes")]
+    public void Import_OwnExportWithTheColumnsOfPasses_IgnoresThem(string headers)
+    {
+        Import("Name;Valid until|Ada Veld;2090-06-01");
+
+        var plan = Import($"Name;uuid;{headers}|Ada Veld;{Ticket.Id};2091-01-31;4");
+
+        Assert.Equal("Unchanged", Describe(plan));
+    }
+
     private static string Describe(ImportPlan plan)
     {
         var row = Assert.Single(plan.Rows).Result;
