@@ -1,3 +1,5 @@
+using static Actors.Tallying.Tests.Rules.ImportedFields;
+
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the character sets in which a CSV file is read.</summary>
