@@ -74,7 +74,7 @@ internal static class DossierExport
             new(
                 "imported",
                 Translatable("Values of an imported file that staff have changed"),
-                [.. overridden.Select(entry => DescribeEntry(entry, details))]
+                [.. overridden.Select(entry => DescribeEntry(entry, details, kinds))]
             ),
             new("merged", Translatable("Issued as separate permits"), [.. dossier.Merged.Select(DescribeMerged)]),
         ];
