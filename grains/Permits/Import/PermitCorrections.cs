@@ -202,7 +202,7 @@ internal static class PermitCorrections
     {
         public ImportRow Row => Series[^1].Row;
 
-        /// <summary>A permit cannot change its number, so a correction would leave the row's own number invalid.</summary>
+        /// <summary>A permit keeps its number, so a correction would leave the row's number invalid.</summary>
         public bool IsLikely => Likeness.IsLikely && (Series[^1].Number ?? Permit.Number) == Permit.Number;
     }
 }
