@@ -8,10 +8,10 @@ namespace Actors.Permits.Tests.Api;
 public sealed class PermitImportPropertyTests
 {
     private const int DefaultRounds = 4;
-    private const int RowCount = 24;
+    private const int RowCount = 30;
 
-    private static readonly string[] s_firstNames = ["Louis", "Louise", "Amina", "Piotr", "Greta", "Kenji"];
-    private static readonly string[] s_lastNames = ["Roux", "Okafor", "Lindqvist", "Da Silva"];
+    private static readonly string[] s_firstNames = ["Louis", "Louise", "Amina", "Piotr", "Greta", "Greta"];
+    private static readonly string[] s_lastNames = ["Roux", "Okafor", "Lindqvist", "Da Silva", "Tanaka"];
 
     /// <summary>The export has the same headers, so that its cells can be compared with the file's.</summary>
     private static readonly string[] s_headers =
@@ -25,6 +25,7 @@ public sealed class PermitImportPropertyTests
         "Email",
         "Preferred language",
         "Plate",
+        "Kind of permit",
     ];
 
     /// <summary>What a clerk can do to a row, given a number that no other correction has had.</summary>
@@ -47,6 +48,8 @@ public sealed class PermitImportPropertyTests
         (row, _) => row with { Locale = "" },
         (row, unique) => row with { Plate = $"NW{unique}XY" },
         (row, _) => row with { Plate = "" },
+        (row, _) => row with { Kind = row.Kind is "Resident" ? "Trader" : "Resident" },
+        (row, _) => row with { Kind = "" },
     ];
 
     [Theory]
@@ -103,7 +106,7 @@ public sealed class PermitImportPropertyTests
         }
     }
 
-    /// <summary>Each family begins with twins. Its next two members are a couple with one car.</summary>
+    /// <summary>Each family has twins, a couple with one car, and a holder of two kinds of permit.</summary>
     private static Row CreateRow(int index, DateOnly today)
     {
         var (family, member) = Math.DivRem(index, s_firstNames.Length);
@@ -112,13 +115,14 @@ public sealed class PermitImportPropertyTests
             780_000 + index,
             s_lastNames[family],
             s_firstNames[member],
-            new DateOnly(1970 + family, 3, Math.Max(member, 1)),
+            new DateOnly(1970 + family, 3, Math.Clamp(member, 1, 4)),
             starts,
             starts.AddYears(1).AddDays(-1),
             "Parking",
             $"holder{index}@example.org",
             "fr",
-            $"AB{family}{(member == 3 ? 2 : member)}CD"
+            $"AB{family}{(member == 3 ? 2 : member)}CD",
+            member == 5 ? "Trader" : "Resident"
         );
     }
 
@@ -176,11 +180,12 @@ public sealed class PermitImportPropertyTests
         string Purpose,
         string Email,
         string Locale,
-        string Plate
+        string Plate,
+        string Kind
     )
     {
         public string Describe() =>
-            $"{LastName},{FirstName},{Born:O},{Starts:O},{Ends:O},{Purpose},{Email},{Locale},{Plate}";
+            $"{LastName},{FirstName},{Born:O},{Starts:O},{Ends:O},{Purpose},{Email},{Locale},{Plate},{Kind}";
     }
 
     /// <param name="Values">The cells that the file has too.</param>
