@@ -29,6 +29,7 @@ public static class MemberColumns
             MemberNumberHeaders.IsOfAnyCard,
             MemberNumberHeaders.IsBareNumber,
         ],
+        CanBeEmptied = true,
         IsIdentifier = true,
     };
 
@@ -39,6 +40,7 @@ public static class MemberColumns
     )
     {
         HeaderRules = [MemberNumberHeaders.IsOfStudent],
+        CanBeEmptied = true,
         IsIdentifier = true,
     };
 
