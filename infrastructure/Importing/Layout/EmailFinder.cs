@@ -34,7 +34,7 @@ internal static class EmailFinder
     {
         var fields = table.Columns.Where(pair => pair.Key.Content is FieldContent.Email or FieldContent.OtherEmail);
         var email = fields.FirstOrDefault(pair => pair.Key.Content is FieldContent.Email).Key;
-        if (email is null || fields.Any(pair => pair.Value > 0 && !IsProposed(pair.Key)))
+        if (email is null || fields.Any(pair => IsSettled(pair.Key, pair.Value)))
         {
             return;
         }
@@ -59,7 +59,7 @@ internal static class EmailFinder
         var topic = Translatable("Columns that were not recognised");
         questions.Ask(new ImportQuestion("addresses", topic, text, table.Rows.Count, choices) { Answer = Ignore });
 
-        bool IsProposed(ImportField field) =>
-            table.RecognisedColumns[field] == 0 && table.Columns[field] == table.DetectedColumns[field];
+        bool IsSettled(ImportField field, int column) =>
+            table.RecognisedColumns[field] > 0 || (column > 0 && column != table.DetectedColumns[field]);
     }
 }
