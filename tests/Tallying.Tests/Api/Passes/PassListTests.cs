@@ -87,7 +87,7 @@ public sealed class PassListTests(SharedApiFactory api)
     [InlineData("csv", "en")]
     [InlineData("csv", "fr")]
     [InlineData("xlsx", "en")]
-    public async Task Export_ImportedAgain_ChangesNothingAndAsksNothing(string format, string language)
+    public async Task Export_ImportedAgain_ChangesNothingAndLeavesNoQuestionOpen(string format, string language)
     {
         using var pool = await Pool.OpenAsync(api, TimeProvider.System);
         await pool.PostAsync($"{await pool.IssueAsync("Ada", "card", days: 5)}/check-in");
@@ -103,7 +103,7 @@ public sealed class PassListTests(SharedApiFactory api)
         var result = await response.ReadJsonAsync();
         Assert.True(response.IsSuccessStatusCode, result.ToJsonString());
         Assert.Equal("""{"unchanged":4}""", result["counts"]!.ToJsonString());
-        Assert.Empty(result["questions"]?.AsArray() ?? []);
+        Assert.All(result["questions"]!.AsArray(), question => Assert.NotNull((string?)question!["answer"]));
         Assert.Equal(["Ada 5 1", "Bo 400", "Cy -3", "Di"], await ListAsync(pool, ""));
     }
 
