@@ -16,7 +16,7 @@ public sealed record PermitKindRequest
     public bool HasNoEnd { get; set; }
 
     /// <summary>What the reminder says about renewing. Omit it for the office's general text.</summary>
-    [StringLength(PermitReminderSettings.MaxInstructionsLength)]
+    [StringLength(ExpiryReminderSettings.MaxInstructionsLength)]
     [RegularExpression(ValidationPatterns.Multiline, ErrorMessage = ValidationPatterns.ControlCharactersMessage)]
     public string? ReminderText { get; set; }
 }
