@@ -39,7 +39,7 @@ public sealed class PermitReimportTests(PermitApi api) : IClassFixture<PermitApi
             var warden = new Caller("warden", "Warden", [PermitScopes.Lookup], BaseUrl: "http://localhost");
             var found = await api
                 .Services.GetRequiredService<WardenService>()
-                .LookUpPermitAsync(warden, "AR11DEN", Cancellation);
+                .LookUpPermitAsync(warden, "AR11DEN", kind: null, Cancellation);
             var reminders = await api
                 .Services.GetRequiredService<Tables>()
                 .FindAsync<int>(
