@@ -18,9 +18,8 @@ public sealed partial class ImportTests
         string? guessed
     )
     {
-        using var response = await PostImportFileAsync(
-            HttpTestExtensions.CreateEncodedContent($"Name\n{name}", type, charset),
-            ""
+        using var response = await PostWithoutGoldenPlanAsync(
+            HttpTestExtensions.CreateEncodedContent($"Name\n{name}", type, charset)
         );
 
         Assert.Equal(guessed, (string?)(await response.ReadJsonAsync())["guessedCharset"]);
@@ -30,9 +29,8 @@ public sealed partial class ImportTests
     [Fact]
     public async Task Import_NotInTheDeclaredCharset_IsRefused()
     {
-        using var response = await PostImportFileAsync(
-            HttpTestExtensions.CreateEncodedContent("Name\nZoé Roy", "text/csv; charset=utf-8", "windows-1252"),
-            ""
+        using var response = await PostWithoutGoldenPlanAsync(
+            HttpTestExtensions.CreateEncodedContent("Name\nZoé Roy", "text/csv; charset=utf-8", "windows-1252")
         );
 
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "charset_unknown");

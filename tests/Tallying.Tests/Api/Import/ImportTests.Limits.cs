@@ -138,9 +138,8 @@ public sealed partial class ImportTests
     [InlineData("a", 5_000_000, "longer than 4 MB")]
     public async Task Import_PastALimit_NamesThatLimit(string part, int times, string limit)
     {
-        using var response = await PostImportFileAsync(
-            new StringContent(string.Concat(Enumerable.Repeat(part, times))),
-            ""
+        using var response = await PostWithoutGoldenPlanAsync(
+            new StringContent(string.Concat(Enumerable.Repeat(part, times)))
         );
 
         var problem = await response.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");

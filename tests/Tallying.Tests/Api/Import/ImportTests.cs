@@ -129,7 +129,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     {
         const string Query = "suggestions=true&columns=name:1&keep=2";
         var responses = await Task.WhenAll(
-            Enumerable.Range(0, 3).Select(_ => PostConcurrentImportAsync("Zoé Roy;12", Query))
+            Enumerable.Range(0, 3).Select(_ => PostWithoutGoldenPlanAsync(new StringContent("Zoé Roy;12"), Query))
         );
         await Task.WhenAll(responses.Select(ReadImportSummaryAsync));
         var id = Assert.Single(await ListAttendeesAsync()).Id;
@@ -181,9 +181,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     private Task<HttpResponseMessage> PostImportFileAsync(HttpContent file, string query) =>
         _imports.PostAsync(_campaign, file, query);
 
-    /// <summary>Skips the golden file, because the plans of concurrent imports depend on their order.</summary>
-    private Task<HttpResponseMessage> PostConcurrentImportAsync(string file, string query) =>
-        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), new StringContent(file), Cancellation);
+    /// <summary>For tests of reading, and for concurrent imports, whose plans depend on their order.</summary>
+    private Task<HttpResponseMessage> PostWithoutGoldenPlanAsync(HttpContent file, string query = "") =>
+        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancellation);
 
     /// <summary>Imports a file with the suggested answers, as a user of the console does by default.</summary>
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
