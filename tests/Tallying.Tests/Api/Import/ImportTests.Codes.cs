@@ -78,8 +78,8 @@ public sealed partial class ImportTests
             )
             .ToList();
         var responses = await Task.WhenAll(
-            PostConcurrentImportAsync("Name\nAda", ""),
-            PostConcurrentImportAsync("Name\nAda", "preview=true"),
+            PostWithoutGoldenPlanAsync(new StringContent("Name\nAda")),
+            PostWithoutGoldenPlanAsync(new StringContent("Name\nAda"), "preview=true"),
             _campaign.StaffClient.GetAsync(GetCampaignUri("codes.pdf"), Cancellation)
         );
         foreach (var lease in leases)
