@@ -84,15 +84,18 @@ internal sealed class ColumnFinder
 
     private int FindEmail()
     {
-        if (!Lacks(FieldContent.Email) || Get(FieldContent.OtherEmail) > 0)
+        var named = Get(FieldContent.Email);
+        var isWanted = Lacks(FieldContent.Email) || (named > 0 && !HasValues(named));
+        if (!isWanted || HasValues(Get(FieldContent.OtherEmail)))
         {
-            return Get(FieldContent.Email);
+            return named;
         }
 
         // Without any known header, nothing suggests that the addresses are someone else's.
         var mostlyFilled = _free.Count == _headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : 0;
         var addresses = _free.Where(column => EmailFinder.HoldsAddresses(_rows, column));
-        return mostlyFilled > 0 ? mostlyFilled : EmailFinder.Find(addresses.Select(GetValues));
+        var found = mostlyFilled > 0 ? mostlyFilled : EmailFinder.Find(addresses.Select(GetValues));
+        return found > 0 ? found : named;
     }
 
     private (int Start, int End) FindPeriod() =>
@@ -101,6 +104,9 @@ internal sealed class ColumnFinder
             : (0, 0);
 
     private bool Lacks(FieldContent content) => Recognised.Any(pair => pair.Key.Content == content && pair.Value == 0);
+
+    /// <summary>A column that is read although it is empty must not end the search for one with values.</summary>
+    private bool HasValues(int column) => column > 0 && (_rows.Count == 0 || _rows.Any(row => row[column].Length > 0));
 
     private ColumnValues GetValues(int column)
     {
@@ -116,7 +122,7 @@ internal sealed class ColumnFinder
     private NameLayout FindNames()
     {
         var known = new NameLayout(Get(FieldContent.Name), Get(FieldContent.GivenName), Get(FieldContent.Surname));
-        var needsNames = !Recognised.Any(pair => pair.Value > 0 && (pair.Key.IsSecret || pair.Key.ReplacesName));
+        var needsNames = !Recognised.Any(pair => (pair.Key.IsSecret || pair.Key.ReplacesName) && HasValues(pair.Value));
         return known switch
         {
             (0, 0, 0) when needsNames => FindByValues(),

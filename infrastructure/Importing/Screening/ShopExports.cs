@@ -34,7 +34,7 @@ internal static class ShopExports
             return false;
         }
 
-        return shopColumns.Exists(pair => pair.Value > 0)
+        return shopColumns.Exists(pair => pair.Value > 0 && table.Rows.Any(row => row[pair.Value].Length > 0))
             || Enumerable.Range(1, table.Headers.Length).Any(column => HoldsCodes(table, column));
     }
 

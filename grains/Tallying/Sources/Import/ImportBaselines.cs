@@ -129,8 +129,7 @@ public sealed class ImportBaselines
             baseline.Remove(ImportedValue.BlockedKey);
 
             // Empty cells are recorded too, so that a value which staff fill in later is known to be theirs.
-            var merge = new RowMerge(row);
-            foreach (var value in merge.ListValues().Concat(merge.ListEmptyCells()))
+            foreach (var value in new RowMerge(row).ListStatedValues())
             {
                 baseline[value.Key] = Hash(value);
             }

@@ -12,7 +12,7 @@ internal sealed class CorrectedList
     public const string Email = "Email";
     public const string Company = "Company";
     public const string Type = "Ticket type";
-    public const string Diet = "Diet";
+    public const string Diet = "Dietary needs";
     public const string End = "Valid until";
     public const string Status = "Status";
 
@@ -53,6 +53,7 @@ internal sealed class CorrectedList
     public static ImmutableDictionary<string, string> Answers { get; } =
         ImmutableDictionary<string, string>
             .Empty.Add($"group-{QuantityColumn}", "quantity")
+            .Add("other-list", "same")
             .Add("possible-corrections", "same");
 
     private bool HasQuantities => _headers[^1] == Quantity;

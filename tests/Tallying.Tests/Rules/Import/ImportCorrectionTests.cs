@@ -178,11 +178,22 @@ public sealed class ImportCorrectionTests
     [Fact]
     public void Reimport_EmptiedNameAndNumber_AreCleared()
     {
-        Import($"Barcode;Name;Ticket number|{Barcode};Ada Veld;T-1");
+        const string Rows = $"Barcode;Name;Ticket number|another-barcode-2;Bo Kern;T-2|{Barcode};";
+        Import($"{Rows}Ada Veld;T-1");
 
-        Assert.Equal("Updated renamed", Describe(Import($"Barcode;Name;Ticket number|{Barcode};;")));
+        var row = Import($"{Rows};").Rows[1];
 
-        Assert.Empty(Ticket.Data.Concat(Ticket.Metadata));
+        Assert.Equal("renamed", Assert.Single(row.Result.Warnings).Code);
+        var ticket = _event.Tickets[row.CertificateId];
+        Assert.Empty(ticket.Data.Concat(ticket.Metadata));
+    }
+
+    [Fact]
+    public void Import_EmptyColumnOfAddresses_DoesNotHideThoseOfTheParents()
+    {
+        Import("Name;Email;Parent email|Ada Veld;;home@example.org");
+
+        Assert.Equal("home@example.org", Ticket.Email);
     }
 
     [Fact]

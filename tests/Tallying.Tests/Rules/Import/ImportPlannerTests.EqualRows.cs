@@ -85,7 +85,7 @@ public sealed partial class ImportPlannerTests
         Import("Name;Email\nAda;a@example.org");
         Import("Name\nAda");
 
-        Assert.Equal("1 new, 1 unchanged, line 2 namesake", Import("Name;Email\nAda;a@example.org\nAda;"));
+        Assert.Equal("1 new, 1 updated, line 2 namesake", Import("Name;Email\nAda;a@example.org\nAda;"));
     }
 
     [Fact]

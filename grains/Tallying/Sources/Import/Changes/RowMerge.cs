@@ -31,7 +31,11 @@ internal sealed class RowMerge(PlannedRow row)
     private bool HasSession => (row.SessionId ?? row.Ticket?.SessionId) is not null;
 
     /// <summary>Returns the values that the row would write, each with the ticket's current value.</summary>
-    public IEnumerable<ImportedValue> ListValues()
+    public IEnumerable<ImportedValue> ListValues() =>
+        ListStatedValues().Where(value => value.InFile.Length > 0 || value.Current.Length > 0);
+
+    /// <summary>Returns the <see cref="ListValues">values</see>, and those that are empty on both sides.</summary>
+    public IEnumerable<ImportedValue> ListStatedValues()
     {
         var known = row.Ticket;
         if (!row.IsValid)
@@ -79,7 +83,7 @@ internal sealed class RowMerge(PlannedRow row)
             yield return value;
         }
 
-        foreach (var value in ListEmptiedValues())
+        foreach (var value in ListEmptyCells())
         {
             yield return value;
         }
@@ -115,21 +119,6 @@ internal sealed class RowMerge(PlannedRow row)
             var label = AttendeeFields.ValidityEnd.Label;
             yield return new(ImportedValue.EndKey, label, $"{_incoming.ValidityEnd:u}", $"{known?.ValidityEnd:u}");
         }
-    }
-
-    /// <inheritdoc cref="EmptyCells.List"/>
-    public IEnumerable<ImportedValue> ListEmptyCells()
-    {
-        if (!row.IsValid)
-        {
-            return [];
-        }
-
-        var stored = new TicketFields(
-            WithoutBarcodes(row.Ticket?.Data ?? []),
-            WithoutBarcodes(row.Ticket?.Metadata ?? [])
-        );
-        return new EmptyCells(row, stored, GivenBooking ?? Booking.None).List();
     }
 
     /// <summary>
@@ -169,11 +158,23 @@ internal sealed class RowMerge(PlannedRow row)
         );
     }
 
-    private IEnumerable<ImportedValue> ListEmptiedValues() =>
-        row.Ticket is null ? [] : ListEmptyCells().Where(value => value.Current.Length > 0);
+    private IEnumerable<ImportedValue> ListEmptyCells()
+    {
+        var known = row.Ticket;
+        var stored = new TicketFields(WithoutBarcodes(known?.Data ?? []), WithoutBarcodes(known?.Metadata ?? []));
+        return new EmptyCells(row, stored, GivenBooking ?? Booking.None).List();
+    }
 
-    private List<string> ListClearedKeys() =>
-        [.. ListEmptiedValues().Select(value => value.Key).Where(key => !row.KeptValues.Contains(key))];
+    private List<string> ListClearedKeys()
+    {
+        if (row.Ticket is null)
+        {
+            return [];
+        }
+
+        var cleared = ListEmptyCells().Where(value => value.Current.Length > 0 && !row.KeptValues.Contains(value.Key));
+        return [.. cleared.Select(value => value.Key)];
+    }
 
     private string? MergeType() => row.KeptValues.Contains(ImportedValue.TypeKey) ? null : row.Type?.Id;
 

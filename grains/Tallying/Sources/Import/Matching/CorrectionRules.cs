@@ -18,8 +18,10 @@ internal static class CorrectionRules
         }
 
         var matchedCount = draft.Rows.Count(row => row.Ticket is not null);
+        var listedNames = PersonRules.ListMatchedNames(draft, draft.Rows.Concat(pairs).Concat(renumbered));
         var missingCount = draft
-            .FreeTickets.ExceptBy(pairs.Concat(renumbered).Select(row => row.CertificateId), ticket => ticket.Id)
+            .FreeTickets.ExceptBy(pairs.Select(row => row.CertificateId), ticket => ticket.Id)
+            .Where(ticket => !listedNames.Contains(draft.Tickets.GetKey(ticket).Name))
             .Count(ticket => ticket is { Revoked: false, Blocked: false } && MayBeFromThisList(draft, ticket));
         var isComplete = !NamesakeRules.SuggestsOtherList(missingCount, matchedCount);
         var isSameList =

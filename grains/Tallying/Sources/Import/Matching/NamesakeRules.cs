@@ -51,10 +51,14 @@ internal static class NamesakeRules
     public static IEnumerable<PlannedRow> AskIfFromAnotherList(PlanDraft draft)
     {
         var matched = draft.Rows.Where(row => row.Ticket is not null).ToList();
+
+        // An attendee whose name is in a row that has no ticket yet may only have another address.
+        var unmatchedNames = draft.UnmatchedRows.Select(row => row.Key.Name).ToHashSet(StringComparer.Ordinal);
+        unmatchedNames.Remove("");
         var missingCount = draft
             .Tickets.Candidates.Where(ticket => ticket is { Revoked: false, Erased: false })
             .ExceptBy(matched.Select(row => row.CertificateId), ticket => ticket.Id)
-            .Count();
+            .Count(ticket => !unmatchedNames.Contains(draft.Tickets.GetKey(ticket).Name));
         if (!SuggestsOtherList(missingCount, matched.Count))
         {
             return [];

@@ -98,6 +98,7 @@ internal static class PersonRules
         rows.Select(row => row.Ticket)
             .OfType<CertificateInfo>()
             .Select(ticket => draft.Tickets.GetKey(ticket).Name)
+            .Where(name => name.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The spare ticket of a relative who is still in the file, or who has cancelled, is not the row's.</summary>

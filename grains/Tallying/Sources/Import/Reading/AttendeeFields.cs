@@ -52,14 +52,20 @@ public static class AttendeeFields
         "latinName",
         Translatable("Name in Latin letters"),
         "latin name, latin spelling, romanised name, romanized name, name in english, nom latin, romaji, pinyin"
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     public static readonly ImportField Company = new(
         "company",
         Translatable("Company"),
         "attendee company, company, company name, organisation, organization, affiliation, institution, employer, "
             + "entreprise, société, organisme, firma, unternehmen, empresa, azienda, bedrijf, организация, компания"
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     public static readonly ImportField Email = new(
         "email",
@@ -69,6 +75,7 @@ public static class AttendeeFields
     )
     {
         Content = FieldContent.Email,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField BuyerEmail = new(
@@ -83,6 +90,7 @@ public static class AttendeeFields
     {
         Content = FieldContent.OtherEmail,
         ReplacesName = true,
+        CanBeEmptied = true,
     };
 
     /// <summary>The full name or, beside <see cref="BuyerGivenName"/>, the surname.</summary>
@@ -100,6 +108,7 @@ public static class AttendeeFields
     )
     {
         ReplacesName = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField BuyerGivenName = new(
@@ -108,7 +117,10 @@ public static class AttendeeFields
         "buyer first name, order first name, purchaser first name, customer first name, billing first name, "
             + "prénom acheteur, acheteur prénom, prénom payeur, prénom commande, commande prénom, vorname des käufers, "
             + "vorname käufer, käufer vorname, vorname besteller, besteller vorname"
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     // "Order" and "Booking" alone are left out, because they also head a sort order, a meal, or yes and no.
     public static readonly ImportField BookingReference = new(
@@ -126,6 +138,7 @@ public static class AttendeeFields
         SharesColumn = true,
         IsFromShop = true,
         IsIdentifier = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField TicketNumber = new(
@@ -136,6 +149,7 @@ public static class AttendeeFields
     )
     {
         IsIdentifier = true,
+        CanBeEmptied = true,
     };
 
     // Hi.Events encodes the "Public ID" in its QR codes. Columns named "QR code" come last, because some shops put the
@@ -151,6 +165,7 @@ public static class AttendeeFields
     {
         IsSecret = true,
         IsFromShop = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Type = new(
@@ -162,13 +177,17 @@ public static class AttendeeFields
     )
     {
         SharesColumn = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Category = new(
         "category",
         Translatable("Category (part of the QR code)"),
         "ticket type, ticket name, type de billet, tarif, product, produit, produkt, category, catégorie"
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     /// <summary>A column that is certainly a status. Further ones are found by their headers and values.</summary>
     public static readonly ImportField Status = new(
@@ -187,7 +206,10 @@ public static class AttendeeFields
         Translatable("Valid from"),
         "valid from, validity start, valable du, valable depuis, valable à partir du, début de validité",
         IsDate: true
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     public static readonly ImportField ValidityEnd = new(
         "validityEnd",
@@ -197,6 +219,7 @@ public static class AttendeeFields
     )
     {
         IsEnd = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Quantity = new(
