@@ -7,7 +7,8 @@ public static class DetailColumns
 {
     internal const string Prefix = "details.";
 
-    public static ImportField ToField(OfficeDetail detail) => new(Prefix + detail.Id, Verbatim(detail.Name), detail.Id);
+    public static ImportField ToField(OfficeDetail detail) =>
+        new(Prefix + detail.Id, Verbatim(detail.Name), detail.Id) { CanBeEmptied = true };
 
     /// <summary>Maps each column that the user keeps to the detail that its header names, which may be new.</summary>
     /// <returns>The table to plan, and the details that the office has after the import.</returns>

@@ -34,6 +34,7 @@ public static class PermitColumns
     )
     {
         Content = FieldContent.HolderGivenName,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField BirthDate = new(
@@ -45,6 +46,7 @@ public static class PermitColumns
     )
     {
         AllowsQualifier = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Email = new(
@@ -54,13 +56,17 @@ public static class PermitColumns
     )
     {
         Content = FieldContent.Email,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Locale = new(
         "locale",
         Translatable("Preferred language"),
         "locale, language, langue"
-    );
+    )
+    {
+        CanBeEmptied = true,
+    };
 
     public static readonly ImportField Starts = new(
         "starts",
@@ -107,6 +113,7 @@ public static class PermitColumns
     )
     {
         AllowsQualifier = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Siret = new(
@@ -116,6 +123,7 @@ public static class PermitColumns
     )
     {
         IsIdentifier = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Reference = new(
@@ -125,6 +133,7 @@ public static class PermitColumns
     )
     {
         IsIdentifier = true,
+        CanBeEmptied = true,
     };
 
     public static IReadOnlyList<ImportField> All { get; } =

@@ -95,7 +95,7 @@ internal static class PermitCorrections
             .OrderBy(candidate =>
                 (candidate.Row.Outcome is ImportOutcome.New, !candidate.IsLikely, candidate.Likeness.DifferenceCount)
             )
-            .ThenBy(candidate => (candidate.Row.Source.Line, candidate.Permit.Number));
+            .ThenBy(candidate => (!candidate.Likeness.IsConfirmed, candidate.Row.Source.Line, candidate.Permit.Number));
 
         var pairs = new List<Candidate>();
         var numbers = new HashSet<long>();

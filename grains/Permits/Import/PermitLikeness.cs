@@ -57,6 +57,9 @@ internal sealed class PermitLikeness
     /// <summary>Whether the row's dates are exactly one of the permit's terms.</summary>
     public bool HasTerm => _permit.Terms.Contains(_row.GetTerm());
 
+    /// <summary>Whether both have one identifier or email address.</summary>
+    public bool IsConfirmed => _sharesIdentifier || Shares(PermitColumns.Email.Name);
+
     private bool MayReplaceWithdrawn => _permit.IsWithdrawn && !HasTerm;
 
     private bool HasSameBirthDate => Shares(PermitColumns.BirthDate.Name);
@@ -64,8 +67,6 @@ internal sealed class PermitLikeness
     private bool HasOtherBirthDate => Contradicts(PermitColumns.BirthDate.Name);
 
     private bool HasSameFirstName => !Contradicts(PermitColumns.FirstName.Name);
-
-    private bool IsConfirmed => _sharesIdentifier || Shares(PermitColumns.Email.Name);
 
     private bool HasFewDifferences => DifferenceCount <= (_isListedAgain ? 2 : 1);
 

@@ -249,7 +249,10 @@ internal sealed class DossierHandler(
         var others = record.Merged.Select(merged => merged.Number).ToList();
         if (mayBeCorrected || !record.EarlierTerms.IsEmpty)
         {
-            foreach (var entry in record.ListTerms().Select(ManualPermits.ToEntry(record).WithTerm))
+            var current = ManualPermits.ToEntry(record);
+            var listed = stored.Baseline?.GetListed(current) ?? current;
+            var listedEntries = (stored.Baseline?.Terms ?? []).Select(listed.WithTerm);
+            foreach (var entry in record.ListTerms().Select(current.WithTerm).Union(listedEntries))
             {
                 others.Add(await numbers.AssignAsync(entry, cancellationToken));
             }

@@ -59,12 +59,17 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
                 .Where(permit => isTaken?.Invoke(permit) != true)
                 .OrderBy(permit => (!permit.Has(entry), !HasStart(permit, entry), CountDifferences(permit, entry)))
                 .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
-            ?? ListWithHolder(entry)
-                .Where(permit =>
-                    HasStart(permit, entry) && MayBeSamePermit(permit.Entry, entry) && isTaken?.Invoke(permit) != true
-                )
-                .MinBy(permit => CountDifferences(permit, entry))
+            ?? FindByHolder(entry, isTaken)
             ?? FindForAnotherTerm(entry);
+    }
+
+    /// <remarks>If the entry is as close to another permit of the holder, it may correct that one instead.</remarks>
+    private KnownPermit? FindByHolder(PermitEntry entry, Func<KnownPermit, bool>? isTaken)
+    {
+        var closest = ListWithHolder(entry)
+            .Where(permit => HasStart(permit, entry) && isTaken?.Invoke(permit) != true)
+            .MinBy(permit => (CountDifferences(permit, entry), MayBeSamePermit(permit.Entry, entry)));
+        return closest is not null && MayBeSamePermit(closest.Entry, entry) ? closest : null;
     }
 
     private KnownPermit? FindForAnotherTerm(PermitEntry entry)

@@ -65,10 +65,10 @@ public sealed class PermitRegisterTests(PermitApi api)
 
         Assert.Equal(
             """{"new":3,"refused":1}""",
-            (await ImportAsync(First, "&preview=true"))["counts"]!.ToJsonString()
+            (await ImportAsync(First, "&answers=numbers:assign&preview=true"))["counts"]!.ToJsonString()
         );
         Assert.Equal(0, (int)(await api.GetJsonAsync("/api/permits?search=quist"))["total"]!);
-        var first = await ImportAsync(First);
+        var first = await ImportAsync(First, "&answers=numbers:assign");
         Assert.Equal("""{"unchanged":3,"refused":1}""", (await ImportAsync(First))["counts"]!.ToJsonString());
         var stranger = await ImportAsync(Header + "720011,Other,1999-02-03,2020-01-31,2021-01-31");
         Assert.Equal("permit_number_taken", (string?)stranger["refused"]![0]!["code"]);
