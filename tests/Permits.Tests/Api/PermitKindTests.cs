@@ -1,8 +1,9 @@
 using ClosedXML.Excel;
+using UglyToad.PdfPig;
 
 namespace Actors.Permits.Tests.Api;
 
-/// <summary>Each test has its own installation, in which today is 15 June 2026.</summary>
+/// <summary>Kinds change every list and import, so each test has its own installation.</summary>
 public sealed class PermitKindTests
 {
     private const string Register = "/api/permits";
@@ -97,24 +98,25 @@ public sealed class PermitKindTests
     {
         await using var office = await ConnectedOffice.StartAsync();
         var file = $"""
-            Business_Name,Street_Address,{header},Expiry date,Start date
-            BLUE DOOR,4 ELM ST,RESTAURANT,2027-03-31,2026-03-02
-            BLUE DOOR,4 ELM ST,SIDEWALK CAFE,2027-03-31,2026-03-02
+            Business_Name,Street_Address,{header},License_Expir_Date,Issue_Date
+            BLUE DOOR,4 ELM ST,RESTAURANT,2027-03-31T04:00:00.000Z,2026-03-02T04:00:00.000Z
+            BLUE DOOR,4 ELM ST,SIDEWALK CAFE,2027-03-31T04:00:00.000Z,2026-03-02T04:00:00.000Z
+            SWIFT CARS,7 QUAY RD,TAXI COMPANY,2027-03-31T04:00:00.000Z,2026-03-02T04:00:00.000Z
             """;
 
-        Assert.Equal("""{"new":2}""", await ImportAsync(office, file, "suggestions=true"));
+        Assert.Equal("""{"new":3}""", await ImportAsync(office, file, "suggestions=true"));
 
         Assert.Equal("RESTAURANT", await ListKindNamesAsync(office, "restaurant"));
         Assert.Equal("SIDEWALK CAFE", await ListKindNamesAsync(office, "sidewalkcafe"));
-        Assert.Equal("""{"unchanged":2}""", await ImportAsync(office, file));
+        Assert.Equal("""{"unchanged":3}""", await ImportAsync(office, file));
     }
 
     [Fact]
     public async Task Import_WithoutLastDays_HasNoEndOnlyIfTheFileSaysSo_AndItsExportChangesNothing()
     {
         await using var office = await ConnectedOffice.StartAsync();
-        const string Row = "RETAIL STORE,B50-1000,10-MAY-2026,OAK FOODS INC";
-        const string Header = "Category,Licence No.,Issued,Client Name";
+        const string Row = "RETAIL STORE,B50-1000000,OAK TEA,10-MAY-2026,OAK FOODS INC";
+        const string Header = "Category,Licence No.,Operating Name,Issued,Client Name";
 
         Assert.Equal("""{"refused":1}""", await ImportAsync(office, $"{Header}\n{Row}", "suggestions=true"));
         Assert.Equal(
@@ -180,6 +182,70 @@ public sealed class PermitKindTests
 
         Assert.Equal("Mooring Mooring", await ListKindNamesAsync(office, "mooring"));
         Assert.Equal("2035-12-31", $"{(await office.GetAsync($"{Register}/manual_820011"))["ends"]}");
+    }
+
+    [Fact]
+    public async Task SheetAndQrCode_OfAPermitWithoutAnEnd_HaveNoLastDay()
+    {
+        await using var office = await ConnectedOffice.StartAsync();
+        await PutKindAsync(office, "shop", new { name = "Shop", hasNoEnd = true });
+        var permit = await EnterAsync(office, "shop", "2026-06-01");
+        await office.SendAsync(HttpMethod.Put, "/api/campaigns/gate", new { name = "Gate" });
+
+        var code = await office.PostAsync($"/api/dossiers/{permit["id"]}/certificate", new { campaignId = "gate" });
+        using var client = office.Api.CreateClient();
+        var sheet = await client.GetByteArrayAsync(
+            $"{Register}/{permit["id"]}/handout.pdf?language=en".ToUri(),
+            Cancellation
+        );
+
+        var ticket = office.Api.Services.GetRequiredService<IGrainFactory>().GetCertificateGrain((Guid)code["id"]!);
+        Assert.Null((await ticket.GetAsync())!.ValidityEnd);
+        using var pdf = PdfDocument.Open(sheet);
+        Assert.Contains("Shop", pdf.GetPage(1).Text, StringComparison.Ordinal);
+        Assert.Contains("No end", pdf.GetPage(1).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_OfABackup_BringsBackTheKindsWithTheirPermits()
+    {
+        await using var api = await ApiServer.StartAsync();
+        using var client = api.CreateClient();
+        using var saved = await client.PutAsJsonAsync(
+            $"{Register}/kinds/shop",
+            new { name = "Shop", hasNoEnd = true },
+            Cancellation
+        );
+        using var entered = await client.PostAsJsonAsync(
+            Register,
+            new
+            {
+                lastName = "Blue Door",
+                kind = "shop",
+                starts = "2020-01-01",
+            },
+            Cancellation
+        );
+        var backups = new BackupService(
+            [.. api.Services.GetServices<ModuleSchema>()],
+            api.DataPath,
+            connectionString: null,
+            uploadFolder: null,
+            passphrase: null,
+            TimeProvider.System
+        );
+        using var backup = new MemoryStream();
+        await backups.WriteAsync(backup, Cancellation);
+        using var renamed = await client.PutAsJsonAsync($"{Register}/kinds/shop", new { name = "Store" }, Cancellation);
+
+        await api.StopAsync();
+        backup.Position = 0;
+        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await api.RestartAsync();
+
+        using var listed = await client.GetAsync($"{Register}?kind=shop".ToUri(), Cancellation);
+        var permit = Assert.Single((await listed.ReadJsonAsync())["items"]!.AsArray())!;
+        Assert.Equal("Shop valid", $"{permit["kindName"]} {permit["status"]}");
     }
 
     private static Task<JsonNode> PutKindAsync(ConnectedOffice office, string id, object kind) =>
