@@ -27,7 +27,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Import_WithNumbersThatASpreadsheetFormatted_AddsNoTwin()
     {
-        await Imports.ImportAsync("AUBRY;10041; BLANC;10042;7001 CARON;10.043;");
+        await Imports.ImportAsync("AUBRY;10041; BLANC;10042;7001 CARON;10.043;", "digits-2:keep");
 
         await Imports.ImportAsync("AUBRY;10041.0; BLANC;10,042;7.001 CARON;10.043; DURAND;10044.0;");
 
