@@ -32,6 +32,18 @@ public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
         await AssertIsCoveredAsync(AttendeeSnapshot.CreateLinesSql(filter), filter);
     }
 
+    [Theory]
+    [InlineData(PassFilters.Expiring)]
+    [InlineData(PassFilters.Expired)]
+    public async Task Count_OfPasses_ReadsACoveringIndex(string pass)
+    {
+        var rules = EntryRules.CreateDefault("UTC") with { Types = [new("season") { IsPass = true }] };
+        var passes = new AttendeeFilter(rules, Storage.Clock.GetUtcNow()) { Pass = pass };
+        var filter = new AttendeeFilterSql(Tables, "expo", passes);
+
+        await AssertIsCoveredAsync($"SELECT count(*) FROM tally_attendee a WHERE {filter.Where}", filter);
+    }
+
     [Fact]
     public async Task List_OfOneDayOfASeries_ReadsNoIndexOfTheWholeEvent()
     {
