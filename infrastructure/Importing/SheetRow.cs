@@ -35,6 +35,8 @@ public sealed record SheetRow
 
     public bool HasEmail => _cells.Contains((byte)'@');
 
+    internal bool HasNumberSign => _cells.Contains((byte)'#');
+
     private PackedTexts? Exact { get; init; }
 
     /// <summary>The cell in a column, numbered from 1, or an empty string if the row has no such cell.</summary>

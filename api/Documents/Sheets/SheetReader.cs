@@ -148,8 +148,11 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
         var rows = new List<SheetRow>();
         for (var line = 1; line <= lastRow && book.Read(); line++)
         {
-            var cells = Enumerable.Range(0, lastColumn).Select(column => ReadCell(book, column));
-            _collector.Add(rows, line, [.. cells], outline?.GetMark(line) ?? RowMark.None);
+            string[] cells = [.. Enumerable.Range(0, lastColumn).Select(column => ReadCell(book, column))];
+
+            // Formulas are often filled down beyond the list, where they have only errors.
+            var hasValue = Array.Exists(cells, cell => cell.Length > 0 && !CellErrors.IsError(cell));
+            _collector.Add(rows, line, hasValue ? cells : [], outline?.GetMark(line) ?? RowMark.None);
         }
 
         return new(book.Name, rows);
@@ -174,13 +177,23 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
 #pragma warning restore RS0030
         return value switch
         {
-            null => "",
+            null => FormatError(book.GetCellError(column)),
             DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
             double number => FormatNumber(number, book.GetNumberFormatString(column)),
             int number => FormatNumber(number, book.GetNumberFormatString(column)),
             var other => $"{other}",
         };
     }
+
+    private static string FormatError(CellError? error) =>
+        error switch
+        {
+            null => "",
+            CellError.NA or CellError.GETTING_DATA => "#N/A",
+            CellError.DIV0 => "#DIV/0!",
+            CellError.NAME => "#NAME?",
+            _ => $"#{error}!",
+        };
 
     private static string FormatNumber(double number, string? format)
     {

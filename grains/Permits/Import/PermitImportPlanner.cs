@@ -310,6 +310,7 @@ public sealed class PermitImportPlanner
     private ImportProblem? Validate(SheetRow source, PermitRequest request)
     {
         var problem = _table.Validate(source, PermitColumns.Number, PermitColumns.Siret)
+            ?? CellErrors.Find(_table, source, except: PermitColumns.Number)
             ?? PermitCells.FindDateProblem(_table, source, _today);
         if (problem is not null || request.FindError(_today) is not { } error)
         {

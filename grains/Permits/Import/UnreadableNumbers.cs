@@ -43,7 +43,7 @@ internal static class UnreadableNumbers
         bool IsUnreadable(PlannedPermit planned) =>
             planned is { Number: null, Row.Outcome: ImportOutcome.New }
             && GetCell(planned) is [_, ..] cell
-            && (hasPermitNumbers || (cell.StartsWith('#') && !char.IsAsciiDigit(cell[^1])));
+            && (hasPermitNumbers || CellErrors.IsError(cell));
     }
 
     private static PlannedPermit Reject(PlannedPermit planned)

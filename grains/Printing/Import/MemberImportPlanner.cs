@@ -230,6 +230,7 @@ public static class MemberImportPlanner
             ];
             numbers.RemoveAll(number => number.Key is null);
             var problem = table.Validate(row, MemberColumns.UnionNumber, MemberColumns.StudentNumber)
+                ?? CellErrors.Find(table, row)
                 ?? ValidateRow(table, row, surname, numbers, linesByNumber)
                 ?? reader.Validate(row);
             if (problem is null)
@@ -292,7 +293,9 @@ public static class MemberImportPlanner
         );
 
         string? ReadNumber(ImportField field) =>
-            table.GetCell(row, field) is [_, ..] text ? MemberRules.NormalizeNumber(text) : null;
+            table.GetCell(row, field) is var text && !ImportTable.IsBlank(text)
+                ? MemberRules.NormalizeNumber(text)
+                : null;
     }
 
     private sealed record PlannedMember(NewMember Identity, StoredTerms Terms);

@@ -16,7 +16,7 @@ public sealed class MemberImportTests(PrintApi shared)
         using var staff = api.CreateClientWithToken();
         using var visitor = api.CreateClient();
         using var file = HttpTestExtensions.CreateEncodedContent(
-            "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5",
+            "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;n/a;\nPetit;;5",
             "text/csv",
             "windows-1252"
         );

@@ -92,6 +92,19 @@ public sealed class ImportTableTests
         Assert.DoesNotContain(table.Rows, row => row.FilledCount == 1 && screening.GetStatus(row) is RowStatus.Valid);
     }
 
+    [Theory]
+    [InlineData("Email", "#N/A", true)]
+    [InlineData("Valid until", "#VALEUR!", true)]
+    [InlineData("Company", "#NV", true)]
+    [InlineData("Company", "#1", false)]
+    [InlineData("Shoe size", "#REF!", false)]
+    public void ErrorOfAFormula_InAnImportedColumn_RefusesItsRow(string header, string cell, bool isRefused)
+    {
+        var table = Read(header, cell);
+
+        Assert.Equal(isRefused ? "cell_error" : null, CellErrors.Find(table, table.Rows[0])?.Code);
+    }
+
     private static ImportTable Parse(string file, int? headerLine)
     {
         var rows = file.Split('|').Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]));

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using Actors.Api.Importing;
 using Actors.Importing;
+using ClosedXML.Excel;
 
 namespace Actors.Tallying.Tests.Rules;
 
@@ -41,6 +42,21 @@ public sealed class SheetReaderTests
     [InlineData("Name,Buses\nAda,1|2|3\nBob,2|3", 2)]
     public void Read_CsvWithBars_SplitsAtThemOnlyIfTheyAreItsDelimiter(string csv, int columns) =>
         Assert.All(Read(Encoding.UTF8.GetBytes(csv)).Rows, row => Assert.Equal(columns, row.CellCount));
+
+    [Fact]
+    public void Read_WorkbookWithErrors_TellsThemFromEmptyCells_AndSkipsRowsOfErrorsAlone()
+    {
+        using var book = new XLWorkbook();
+        var sheet = book.AddWorksheet();
+        sheet.Cell("A1").Value = "Ada";
+        sheet.Cell("B1").Value = XLError.NoValueAvailable;
+        sheet.Cell("C1").Value = XLError.CellReference;
+        sheet.Cell("B2").Value = XLError.NoValueAvailable;
+        using var file = new MemoryStream();
+        book.SaveAs(file);
+
+        Assert.Equal("Ada|#N/A|#REF!", string.Join('|', Assert.Single(Read(file.ToArray()).Rows).Cells));
+    }
 
     [Fact]
     public void Read_StrictWorkbook_MarksTheSameRows()

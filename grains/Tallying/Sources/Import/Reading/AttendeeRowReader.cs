@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Actors.Importing;
 
 namespace Actors.Tallying.Sources;
 
 /// <summary>Parses and validates one row at a time.</summary>
-internal sealed partial class AttendeeRowReader(
+internal sealed class AttendeeRowReader(
     ImportContext context,
     RowScreening screening,
     TicketTypeMatcher types,
@@ -201,7 +200,10 @@ internal sealed partial class AttendeeRowReader(
         var problem = _table.Validate(ticket.Result.Source, AttendeeFields.TicketNumber, AttendeeFields.Barcode);
         if (problem is null && ticket.IsValid)
         {
-            problem = ValidateBarcode(barcode) ?? Validate(ticket) ?? dateProblem;
+            problem = ValidateBarcode(barcode)
+                ?? Validate(ticket)
+                ?? CellErrors.Find(_table, ticket.Result.Source)
+                ?? dateProblem;
         }
 
         return problem is null ? ticket : ticket with { Result = ticket.Result.RejectIfProblem(problem) };
@@ -214,7 +216,7 @@ internal sealed partial class AttendeeRowReader(
             return null;
         }
 
-        if (SpreadsheetErrorRegex().IsMatch(barcode))
+        if (CellErrors.IsError(barcode))
         {
             return new(
                 "barcode_invalid",
@@ -263,18 +265,11 @@ internal sealed partial class AttendeeRowReader(
             return new("too_long", Translatable("The name is longer than {max} characters.", TextRules.MaxNameLength));
         }
 
-        if (
-            name.Contains('#', StringComparison.Ordinal)
-            && name.Split(' ').Any(word => SpreadsheetErrorRegex().IsMatch(word))
-        )
+        if (name.Contains('#', StringComparison.Ordinal) && name.Split(' ').Any(CellErrors.IsError))
         {
             return new("name_missing", Translatable("A spreadsheet has replaced the name with an error."));
         }
 
         return null;
     }
-
-    /// <summary>Matches the errors that spreadsheets show, such as #NAME? for a text that begins with a sign.</summary>
-    [GeneratedRegex(@"^#(N/A|[A-Z/0]+ ?[!?])$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
-    private static partial Regex SpreadsheetErrorRegex();
 }
