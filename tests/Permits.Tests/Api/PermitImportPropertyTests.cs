@@ -55,6 +55,8 @@ public sealed class PermitImportPropertyTests
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 2)]
+    [InlineData(false, 3)]
+    [InlineData(false, 4)]
     public async Task Import_OfRandomCorrections_MakesTheExportEqualTheFile_AndItsUndoRestoresTheExport(
         bool hasNumbers,
         int seed
