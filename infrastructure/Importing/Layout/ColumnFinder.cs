@@ -121,11 +121,13 @@ internal sealed class ColumnFinder
 
     private NameLayout FindNames()
     {
-        var known = new NameLayout(Get(FieldContent.Name), Get(FieldContent.GivenName), Get(FieldContent.Surname));
+        var named = new NameLayout(Get(FieldContent.Name), Get(FieldContent.GivenName), Get(FieldContent.Surname));
+        var known = new NameLayout(UnlessEmpty(named.Full), UnlessEmpty(named.Given), UnlessEmpty(named.Surname));
         var needsNames = !Recognised.Any(pair => (pair.Key.IsSecret || pair.Key.ReplacesName) && HasValues(pair.Value));
         return known switch
         {
             (0, 0, 0) when needsNames => FindByValues(),
+            (0, 0, 0) => named,
 
             // "Nom" is the surname beside "Prénom", and "Nombre" is the given name beside "Apellidos".
             (> 0, > 0, 0) when Complements(known.Full, known.Given) => new(0, known.Given, known.Full),
@@ -135,6 +137,8 @@ internal sealed class ColumnFinder
             (0, 0, > 0) => FindLabelledPair(known.Surname) ?? known with { Given = FindOtherName(known.Surname) },
             _ => known,
         };
+
+        int UnlessEmpty(int column) => HasValues(column) ? column : 0;
     }
 
     /// <summary>Returns the leftmost names, because a list names the pupil before the parent.</summary>

@@ -127,6 +127,18 @@ public sealed class CorrectedImportTests(SharedApiFactory api) : IAsyncLifetime
         Assert.False((await FindCurrentAsync()).Blocked);
     }
 
+    [Fact]
+    public async Task Import_OwnExportThatShowsABlockedAttendeeAsValid_KeepsTheBlock()
+    {
+        await ImportAsync(Ada);
+        var earlier = await ExportAsync();
+        await ImportAsync(AdaCancelled);
+
+        await ImportAsync(earlier);
+
+        Assert.True((await FindCurrentAsync()).Blocked);
+    }
+
     /// <param name="former">The ticket as it was first imported.</param>
     private async Task ActAsync(string action, CertificateInfo former)
     {

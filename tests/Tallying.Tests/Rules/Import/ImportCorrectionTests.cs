@@ -178,14 +178,13 @@ public sealed class ImportCorrectionTests
     [Fact]
     public void Reimport_EmptiedNameAndNumber_AreCleared()
     {
-        const string Rows = $"Barcode;Name;Ticket number|another-barcode-2;Bo Kern;T-2|{Barcode};";
+        const string Rows = $"Barcode;Name;Ticket number|{Barcode};";
         Import($"{Rows}Ada Veld;T-1");
 
-        var row = Import($"{Rows};").Rows[1];
+        var row = Assert.Single(Import($"{Rows};").Rows);
 
         Assert.Equal("renamed", Assert.Single(row.Result.Warnings).Code);
-        var ticket = _event.Tickets[row.CertificateId];
-        Assert.Empty(ticket.Data.Concat(ticket.Metadata));
+        Assert.Empty(Ticket.Data.Concat(Ticket.Metadata));
     }
 
     [Fact]

@@ -49,14 +49,16 @@ public sealed partial class ImportPlannerTests
         var row = $",{name},,Jo Falk,jo@example.org\n";
         var file = $"{OrderHeader}A1{row}A1{row}B2{row}";
         Import(file, $"columns=bookingReference:0,buyerEmail:0,{columns}");
-        var codes = ListAttendees().Select(ticket => ticket.QrText).ToHashSet();
+        var codes = ListAttendees().Select(DescribeCode).ToHashSet();
 
         Assert.StartsWith("3 updated", Import(file), StringComparison.Ordinal);
         Assert.StartsWith("3 unchanged", Import(file), StringComparison.Ordinal);
 
         var tickets = ListAttendees();
-        Assert.True(codes.SetEquals(tickets.Select(ticket => ticket.QrText)));
+        Assert.True(codes.SetEquals(tickets.Select(DescribeCode)));
         Assert.Equal(2, tickets.DistinctBy(ticket => ticket.Booking).Count());
+
+        static string DescribeCode(CertificateInfo ticket) => $"{ticket.Id} {ColumnTypes.ToJson(ticket.Data)}";
     }
 
     [Theory]

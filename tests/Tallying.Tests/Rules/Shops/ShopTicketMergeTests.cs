@@ -58,6 +58,17 @@ public sealed class ShopTicketMergeTests
     }
 
     [Fact]
+    public void Merge_WithdrawnTicketThatAnImportHasBlocked_TakesTheBlockOver()
+    {
+        Apply(s_paid);
+        _ticket = Ticket with { Blocked = true, BlockedBy = BlockOrigin.Import };
+
+        var edit = Plan(s_unpaid).Edit!.ToEdit();
+
+        Assert.Equal(BlockOrigin.Decision, edit.ApplyTo(Ticket).BlockedBy);
+    }
+
+    [Fact]
     public void Merge_UnblockedByStaff_StaysValidUntilTheStateChanges()
     {
         Apply(s_unpaid);

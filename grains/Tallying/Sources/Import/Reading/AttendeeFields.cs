@@ -23,6 +23,7 @@ public static class AttendeeFields
     {
         ExportHeader = AttendanceHeaders.Name,
         Content = FieldContent.Name,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField GivenName = new(
@@ -34,6 +35,7 @@ public static class AttendeeFields
     )
     {
         Content = FieldContent.GivenName,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Surname = new(
@@ -46,6 +48,7 @@ public static class AttendeeFields
     )
     {
         Content = FieldContent.Surname,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField LatinName = new(
