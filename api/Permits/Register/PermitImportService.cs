@@ -19,6 +19,9 @@ internal sealed class PermitImportService(
     TimeProvider time
 )
 {
+    /// <summary>An import that ran beside another would take it for an interrupted one, and count its rows too.</summary>
+    private readonly FairQueue _imports = new(capacity: 1, maxQueued: 10);
+
     public static ImportTarget Target { get; } = new("permits");
 
     /// <summary>Returns the standard fields, one for each of the office's own details, and the kind.</summary>
@@ -54,6 +57,10 @@ internal sealed class PermitImportService(
             async () =>
             {
                 actions.Authorize(caller, PermitScopes.Read);
+                using var turn = await _imports.TryAcquireAsync(
+                    QueueCaller.ForAccount(caller.Id),
+                    CancellationToken.None
+                ) ?? throw new ProblemException(Problem.Busy);
                 var earlier = await register.ListImportsAsync(CancellationToken.None);
                 await RunningUndos.EnsureNoneAsync(earlier, grains.GetPermitUndoGrain);
                 var plan = await PlanAsync(table, CancellationToken.None);
