@@ -62,6 +62,11 @@ public sealed class RowScreening
         _statuses = new StatusScreening(remaining, questions, choices, show);
     }
 
+    /// <summary>Whether the file can mark a row as cancelled. If not, a row says nothing about that.</summary>
+    public bool HasStatuses =>
+        _statuses.HasColumns
+        || _table.Headers.Any(header => StatusWords.IsStatusHeader(header) || StatusWords.IsEvidence(header));
+
     public RowStatus GetStatus(SheetRow row) =>
         _excludedLines.TryGetValue(row.Line, out var excluded)
             ? excluded.Status

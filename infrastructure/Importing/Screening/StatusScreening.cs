@@ -80,6 +80,8 @@ internal sealed class StatusScreening
         _implied.Ask(questions, choices, GetStatedStatus);
     }
 
+    public bool HasColumns => _columns.Count > 0;
+
     public RowStatus GetStatus(SheetRow row) =>
         (RowStatus)Math.Max((int)GetStatedStatus(row), (int)_implied.GetStatus(row));
 

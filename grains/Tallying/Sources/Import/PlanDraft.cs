@@ -26,6 +26,7 @@ internal sealed class PlanDraft
         _rows = [.. rows];
         _order = [.. RepeatedRows.ListRemaining(_rows).Select(row => row.Position)];
         Table = context.Table;
+        StatesValidity = context.StatesValidity;
         Known = known;
         Baselines = baselines;
         Questions = questions;
@@ -38,6 +39,9 @@ internal sealed class PlanDraft
     }
 
     public ImportTable Table { get; }
+
+    /// <inheritdoc cref="ImportContext.StatesValidity"/>
+    public bool StatesValidity { get; }
 
     public EventTickets Known { get; }
 

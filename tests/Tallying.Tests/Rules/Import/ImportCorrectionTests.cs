@@ -86,9 +86,19 @@ public sealed class ImportCorrectionTests
         Assert.All(Tickets, ticket => Assert.Equal((false, "new@example.net"), (ticket.Blocked, ticket.Email)));
     }
 
+    [Fact]
+    public void Reimport_WithoutTheStatusColumn_LiftsTheImportsBlockOnlyOnRequest()
+    {
+        Import(Paid);
+        Import(Cancelled);
+
+        Assert.Equal("Unchanged still_blocked", Describe(Import("Name|Ada Veld")));
+        Assert.Equal("Updated unblocked", Describe(Import("Name|Ada Veld", ("own-blocks", "unblock"))));
+    }
+
     [Theory]
     [InlineData(Paid)]
-    [InlineData("Name|Ada Veld")]
+    [InlineData("Name;Cancelled|Ada Veld;")]
     public void Reimport_RowIsValidAgain_LiftsTheImportsBlock_AndAnUndoPutsItBack(string file)
     {
         Import(Paid);

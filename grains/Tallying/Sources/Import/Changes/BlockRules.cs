@@ -28,7 +28,7 @@ internal static class BlockRules
             "own-blocks",
             Translatable("Tickets that an earlier import blocked"),
             [.. byOrigin[BlockOrigin.Import]],
-            defaultAnswer: Unblock
+            defaultAnswer: draft.StatesValidity ? Unblock : Keep
         );
         var unknown = Ask(
             draft,

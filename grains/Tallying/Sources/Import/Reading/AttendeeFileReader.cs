@@ -28,7 +28,8 @@ public static class AttendeeFileReader
         var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);
         rows = new SessionColumns(context, known, questions).Assign(rows);
         var tickets = new QuantityColumn(table, known.Secret).Expand(rows, questions);
-        return new(context, names, tickets, questions.Questions);
+        var statesValidity = screening.HasStatuses || table.Columns[AttendeeFields.Quantity] > 0;
+        return new(context with { StatesValidity = statesValidity }, names, tickets, questions.Questions);
     }
 
     private static IEnumerable<string> ListTypeLabels(
