@@ -285,7 +285,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/permits/import");
 
         await page.ChooseFileAsync("autorisations.xlsx", file.ToArray());
-        page.ShouldHaveRow("Kerbrat", "730011", "1955-11-12", "2095-11-12", "New");
+        page.ShouldHaveRow("Kerbrat", "730011", "12 November 1955", "12 November 2095", "New");
         page.ShouldShow("Columns that are not imported: G – Quartier");
         await page.SubmitAsync();
 
@@ -302,7 +302,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
             "autorisations.csv",
             "N°;Nom;Prénom;Né(e) le;Du;Au\n2026-042;Bérégovoy;Zoé;23/02/65;1er mars 2026;31/12/2098"u8.ToArray()
         );
-        page.ShouldHaveRow("Zoé Bérégovoy", "1965-02-23");
+        page.ShouldHaveRow("Zoé Bérégovoy", "23 February 1965");
         page.ShouldShow("Your own numbers are kept as references");
         await page.SubmitAsync();
         Assert.Single(await host.ListItemsAsync("/api/permits?search=beregovoy+2026-042"));
