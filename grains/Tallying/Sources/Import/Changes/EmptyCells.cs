@@ -2,7 +2,7 @@ using Actors.Importing;
 
 namespace Actors.Tallying.Sources;
 
-/// <summary>Finds the optional values that a valid row leaves empty. A missing column says nothing about a value.</summary>
+/// <summary>Finds the optional values that a valid row leaves empty. A missing column is not empty.</summary>
 /// <remarks>Kept columns, dates and the category are not listed, because a row always states them.</remarks>
 /// <param name="stored">The ticket's pairs, without copies of barcodes.</param>
 /// <param name="booking">The row's booking, which other rows of its order may have completed.</param>

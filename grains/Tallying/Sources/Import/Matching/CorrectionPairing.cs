@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Pairs the rows that look new with the tickets that seem to have left the file. Each is paired once.</summary>
+/// <summary>Pairs rows that look new with tickets that seem to have left the file. Each is paired once.</summary>
 /// <remarks>A row without a name goes by its buyer's, and is paired only with a ticket without a name.</remarks>
 internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, List<CertificateInfo> tickets)
 {

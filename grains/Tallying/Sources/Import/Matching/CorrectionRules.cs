@@ -100,7 +100,7 @@ internal static class CorrectionRules
         return new(draft, [.. rows], [.. tickets]);
     }
 
-    /// <summary>A ticket from a sign-up, or one with a number that the file has no column for, has another source.</summary>
+    /// <summary>A sign-up, or a number that the file has no column for, shows another source.</summary>
     private static bool MayBeFromThisList(PlanDraft draft, CertificateInfo ticket)
     {
         var columns = draft.Table.Columns;

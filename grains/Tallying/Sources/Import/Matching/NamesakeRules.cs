@@ -83,7 +83,7 @@ internal static class NamesakeRules
             CanBeToldApart(row) ? row.Unmatch() : row.Unmatch().Refuse(AttendeeRowProblems.NameTaken);
     }
 
-    /// <summary>Returns whether so many attendees are missing from a file that they may come from another list.</summary>
+    /// <summary>Returns whether so many attendees are missing that they may come from another list.</summary>
     public static bool SuggestsOtherList(int missingCount, int matchedCount) =>
         missingCount >= Math.Max(MinSizeOfOtherList, matchedCount / 10);
 

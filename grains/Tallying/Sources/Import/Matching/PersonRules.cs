@@ -101,7 +101,7 @@ internal static class PersonRules
             .Where(name => name.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>The spare ticket of a relative who is still in the file, or who has cancelled, is not the row's.</summary>
+    /// <summary>The spare ticket of a relative who is still listed, or has cancelled, is not the row's.</summary>
     public static bool MayBeRenamed(PlannedRow row, HashSet<string> listedNames) =>
         Likeness.SharesPartOfName(row)
         && row.Ticket is { BlockedBy: not BlockOrigin.Import } ticket
