@@ -9,12 +9,12 @@ public enum FieldContent
     Surname,
     Email,
 
-    /// <summary>An address that stands in for a missing <see cref="Email"/>, as a buyer's does.</summary>
-    OtherEmail,
-
     /// <summary>The surname or the whole name of a person, or the name of an organisation.</summary>
     Holder,
     HolderGivenName,
     FirstDay,
     LastDay,
+
+    /// <summary>An address that stands in for a missing <see cref="Email"/>, as a buyer's does.</summary>
+    OtherEmail,
 }

@@ -352,7 +352,13 @@ public sealed class PermitImportPlanner
                 || !PermitKinds.AreCompatible(claim.Entry, entry)
             )
             {
-                return new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", claim.Line));
+                var text = number is null
+                    ? Translatable(
+                        "Same permit as on line {line}. If another column tells the two apart, import or keep that column.",
+                        claim.Line
+                    )
+                    : Translatable("Same permit as on line {line}.", claim.Line);
+                return new ImportProblem("duplicate", text);
             }
         }
 

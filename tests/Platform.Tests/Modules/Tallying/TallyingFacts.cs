@@ -246,6 +246,7 @@ internal sealed class TallyingFacts : ModuleFacts
             "PUT /api/campaigns/{slug}/",
             "POST /api/campaigns/{slug}/certificates/{certificateId}/erasure",
             "POST /api/campaigns/{slug}/early-scans/void",
+            "PUT /api/campaigns/{slug}/pass-reminders",
             "DELETE /api/campaigns/{slug}/shop",
             "POST /api/campaigns/{slug}/shop/preview",
             "POST /api/campaigns/{slug}/certificates/delete",
