@@ -99,7 +99,7 @@ public static class AttendeeRowProblems
 
     public static readonly ImportProblem BarcodeKept = new(
         "barcode_kept",
-        Translatable("This row has no barcode, but the ticket keeps one that did not come from the last import.")
+        Translatable("This row has no barcode, but the ticket keeps one that the last import did not set.")
     );
 
     public static readonly ImportProblem StillBlocked = new(
