@@ -135,6 +135,11 @@ public static class AttendeeRowProblems
         )
     );
 
+    public static readonly ImportProblem SameHolderExists = new(
+        "namesake",
+        Translatable("An attendee with this name already has a ticket. This row adds another.")
+    );
+
     public static readonly ImportProblem SimilarNameExists = new(
         "similar_name",
         Translatable(

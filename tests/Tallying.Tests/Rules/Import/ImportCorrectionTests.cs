@@ -6,6 +6,8 @@ namespace Actors.Tallying.Tests.Rules;
 public sealed class ImportCorrectionTests
 {
     private const string Family = "Name;Email|Ada Veld;home@example.org|Tom Veld;home@example.org";
+    private const string Numbered = "Ticket number;Name;Email|1002;Bo Kern;bo@example.org|1001;Ada Veld;a@example.org";
+    private const string Listed = "Ticket number;Name;Email|1002;Bo Kern;bo@example.org|";
     private const string Paid = "Name;Status|Ada Veld;Paid";
     private const string Cancelled = "Name;Status|Ada Veld;Cancelled";
     private const string Barcode = "zzndgffgyw4tdgcacx6bb3bgemq69cxj";
@@ -41,6 +43,13 @@ public sealed class ImportCorrectionTests
     [InlineData("Name;Email;Qty|Ada Veld;a@example.org;3", "Name;Email;Qty|Ada Veld;;3")]
     [InlineData("Name;Ticket number|Ada Veld;T-1|Bo Kern;T-2", "Name;Ticket number|Ada Veld;T-7|Bo Kern;T-2")]
     [InlineData("Name;Order code|Ada Veld;A1|Bo Kern;B2", "Name;Order code|Ada Veld;A7|Bo Kern;B2")]
+    [InlineData(Numbered, $"{Listed}1010;Ada Velt;a@example.org")]
+    [InlineData(Numbered, $"{Listed}1010;Ada Veld;a@example.net")]
+    [InlineData(Numbered, "Ticket number;Name;Email|T-1002;Bo Kern;bo@example.org|T-1001;Ada Veld;a@example.org")]
+    [InlineData("Name|Mia Roux|Bo Kern", "Name|Mia Claire Roux|Bo Kern")]
+    [InlineData("Name|Mia Claire Roux|Bo Kern", "Name|Mia Roux|Bo Kern")]
+    [InlineData("Name|Mia Roux|Bo Kern", "Name|Mia Roux-Keller|Bo Kern")]
+    [InlineData("Name|Katharina Schmitt|Bo Kern", "Name|Catharina Schmidt|Bo Kern")]
     public void Reimport_RowThatMayBeACorrection_AsksAndSuggestsTheSameTicket(string first, string second)
     {
         Import(first);
@@ -55,6 +64,71 @@ public sealed class ImportCorrectionTests
 
         static bool IsOpenAboutPerson(ImportQuestion question) =>
             question is { Answer: null, Id: "corrections" or "changed-numbers" };
+    }
+
+    [Theory]
+    [InlineData("Ticket number;Name;Email|1010;Ada Veld;a@example.org", "separate", 3)]
+    [InlineData("Ticket number;Name;Email|1010;Ada Velt;a@example.org", "separate", 3)]
+    [InlineData($"{Listed}1010;Ada Veld;veld@example.net", "separate", 3)]
+    [InlineData($"{Listed}1010;Ada Roy;a@example.org", "separate", 3)]
+    [InlineData("Ticket number;Name;Email|7;Bo Kern;bo@example.org|8;Ada Veld;a@example.org", null, 4)]
+    public void Import_RowThatMayBeAFurtherPurchase_AsksAndDoesNotSuggestMerging(
+        string file,
+        string? suggestion,
+        int countIfSeparate
+    )
+    {
+        Import(Numbered);
+
+        var question = Assert.Single(Plan(file, acceptsSuggestions: false).Questions, asked =>
+            asked.Id == "further-tickets"
+        );
+        Assert.Equal(suggestion, question.Suggestion);
+
+        Import(file, ("further-tickets", "same"));
+        Assert.Equal(2, Tickets.Count);
+        _event.Undo();
+        Import(file, ("further-tickets", "separate"));
+        Assert.Equal(countIfSeparate, Tickets.Count);
+        Assert.Empty(Plan(file).Questions);
+    }
+
+    [Theory]
+    [InlineData(Numbered, "Ticket number;Name;Email|1010;Eva Blanc;eva@example.org")]
+    [InlineData(Numbered, "Ticket number;Name;Email|1010;Ada Veld;veld@example.net")]
+    [InlineData(Numbered, $"{Numbered}|1010;Ada Veld;a@example.org")]
+    [InlineData("Name|Mia Roux|Bo Kern", "Name|Mia Blanc|Leo Roux|Bo Kern")]
+    public void Import_RowThatCorrectsNoMissingTicket_AsksNothing(string first, string second)
+    {
+        Import(first);
+
+        Assert.Empty(Plan(second).Questions);
+    }
+
+    [Fact]
+    public void Reimport_BarcodeCorrectedAndChangedBack_StaysOnItsTicket()
+    {
+        const string Rows = $"Barcode;Name|{Barcode};Bo Kern|";
+        Import($"{Rows}ABCDEF1234567890;Ada Veld");
+
+        foreach (var barcode in new[] { "ABCDEF1234567809", "ABCDEF1234567890" })
+        {
+            var plan = Import($"{Rows}{barcode};Ada Veld");
+
+            Assert.Equal("changed-numbers", Assert.Single(plan.Questions).Id);
+            var own = Assert.Single(Tickets, ticket => ticket.Name == "Ada Veld");
+            Assert.Equal(SimulatedEvent.Secret.HashBarcode(barcode), Assert.Single(own.Barcodes!));
+        }
+    }
+
+    [Fact]
+    public void Reimport_NumbersGainAPrefix_EachTicketOfAnAttendeeKeepsItsNumber()
+    {
+        var before = Import("Ticket number;Name|9;Ada Veld|10;Ada Veld");
+
+        var after = Import("Ticket number;Name|T-9;Ada Veld|T-10;Ada Veld");
+
+        Assert.Equal(before.Rows.Select(row => row.CertificateId), after.Rows.Select(row => row.CertificateId));
     }
 
     [Fact]

@@ -129,7 +129,8 @@ internal static class WarningRules
         }
         else if (row.Key.Name.Length > 0 && notInFile[row.Key.Name].Any(ticket => MayBeSameTicket(row, ticket)))
         {
-            warning = AttendeeRowProblems.SameNameExists;
+            var hasSameAddress = notInFile[row.Key.Name].Any(ticket => tickets.GetKey(ticket).Email == row.Key.Email);
+            warning = hasSameAddress ? AttendeeRowProblems.SameHolderExists : AttendeeRowProblems.SameNameExists;
         }
         else if (row is { HasUniqueKey: false, Key.Email: "" } && similar.HasOneLike(row.Result.Name))
         {

@@ -37,6 +37,15 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
             By(ListAddresses, GetAddress, row => IsCandidate(row) && PersonRules.MayBeRenamed(row, listedNames))
         );
 
+        var resembling = new ResemblingNames(tickets.Select(GetName).Distinct(StringComparer.Ordinal));
+        pairs.AddRange(
+            By(
+                row => resembling.ListLike(GetName(row)),
+                GetName,
+                row => IsCandidate(row) && Likeness.MayHaveSameEmail(row) && PersonRules.MayBeRenamed(row, listedNames)
+            )
+        );
+
         // Without any name, only a typo links two addresses. It leaves one of their two parts as it is.
         foreach (var part in new[] { Index.Start, ^1 })
         {
@@ -54,14 +63,42 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
         IEnumerable<string> ListAddresses(PlannedRow row) => formerAddresses[row.Key.Email].Prepend(row.Key.Email);
     }
 
-    /// <summary>Returns the pairs that differ only in their ticket number, or only in their booking reference.</summary>
-    public List<PlannedRow> ByAllButNumber() =>
-        ByName(row =>
-            row is { IsValid: true, Key.Name: not "", Ticket: { Revoked: false, Blocked: false } }
-            && HasSameHolder(row)
-            && !Likeness.HasOtherBarcode(row)
-            && Likeness.HasOtherTicketNumber(row) != Likeness.HasOtherBooking(row)
-        );
+    /// <summary>Returns the pairs with another number, barcode or booking, and nearly the same holder.</summary>
+    public List<PlannedRow> ByHolder() =>
+        [
+            .. By(
+                row => [Likeness.GetDigits(row.Key.TicketNumber)],
+                ticket => Likeness.GetDigits(ticket.Reference),
+                row => MayBeRenumbered(row) && Likeness.HasSameNumberReformatted(row) && Likeness.HasLikeHolder(row)
+            ),
+            .. ByName(row => MayBeRenumbered(row) && HasSameHolder(row)),
+            .. ByAddress(row => MayBeRenumbered(row) && Likeness.HasLikeHolder(row)),
+            .. ByName(row => MayBeRenumbered(row) && Likeness.HasLikeHolder(row)),
+        ];
+
+    /// <summary>Returns the pairs with another number, barcode or booking, who may be namesakes or relatives.</summary>
+    public List<PlannedRow> ByPartOfHolder(HashSet<string> listedNames)
+    {
+        var resembling = new ResemblingNames(tickets.Select(GetName).Distinct(StringComparer.Ordinal));
+        var similar = new SimilarNames(tickets.Select(GetName).Distinct(StringComparer.Ordinal));
+        return
+        [
+            .. ByName(MayBeRenumbered),
+            .. ByAddress(MayBeRenamed),
+            .. By(
+                row => similar.ListLike(GetName(row)).Union(resembling.ListLike(GetName(row)), StringComparer.Ordinal),
+                GetName,
+                row => MayBeRenamed(row) && Likeness.MayHaveSameEmail(row)
+            ),
+        ];
+
+        bool MayBeRenamed(PlannedRow row) => MayBeRenumbered(row) && PersonRules.MayBeRenamed(row, listedNames);
+    }
+
+    /// <summary>A purchase after a cancellation is a new one, and a cancellation applies only to its own.</summary>
+    private static bool MayBeRenumbered(PlannedRow row) =>
+        row is { IsValid: true, Ticket: { Revoked: false, BlockedBy: not BlockOrigin.Import } }
+        && Likeness.IsOtherPurchase(row);
 
     private string GetAddress(CertificateInfo ticket) => draft.Tickets.GetKey(ticket).Email;
 
@@ -72,6 +109,8 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
 
     private List<PlannedRow> ByName(Func<PlannedRow, bool> fits) =>
         By(row => [NameKey.From(GetName(row))], ticket => NameKey.From(GetName(ticket)), fits);
+
+    private List<PlannedRow> ByAddress(Func<PlannedRow, bool> fits) => By(row => [row.Key.Email], GetAddress, fits);
 
     /// <summary>Pairs rows and tickets that share a key, beginning with those of the same type and status.</summary>
     /// <param name="fits">Checks a row that has been matched to a ticket on trial.</param>

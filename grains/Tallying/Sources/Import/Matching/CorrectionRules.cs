@@ -11,12 +11,7 @@ internal static class CorrectionRules
         }
 
         var pairs = pairing.ByNameAndAddress();
-        var renumbered = pairing.ByAllButNumber();
-        if (pairs.Count + renumbered.Count == 0)
-        {
-            return [];
-        }
-
+        var renumbered = pairing.ByHolder();
         var matchedCount = draft.Rows.Count(row => row.Ticket is not null);
         var listedNames = PersonRules.ListMatchedNames(draft, draft.Rows.Concat(pairs).Concat(renumbered));
         var missingCount = draft
@@ -27,13 +22,16 @@ internal static class CorrectionRules
         var isSameList =
             missingCount == 0 || (matchedCount > 0 && (isComplete || matchedCount * 2 >= draft.Rows.Count()));
 
-        // In a file of recent sales, another number under a known name is a second purchase.
-        if (!isComplete || matchedCount == 0)
+        // In a file of recent sales, another number under a known name is probably a second purchase.
+        var repeatsList = isComplete && matchedCount > 0;
+        if (repeatsList)
         {
-            renumbered.Clear();
+            renumbered.AddRange(pairing.ByPartOfHolder(listedNames));
         }
 
-        renumbered.RemoveAll(row => !MayBeFromThisList(draft, row.Ticket!));
+        var byIsRenumbered = renumbered.ToLookup(IsRenumbered);
+        var mayAllBeRenumbered =
+            missingCount + matchedCount == 0 && byIsRenumbered[false].DistinctBy(row => row.Key.Name).Skip(1).Any();
         var newAddresses = pairs.Where(KeepsName).Select(GetAddresses).ToHashSet();
         var byIsLikely = pairs.ToLookup(IsLikely);
         List<PlannedRow> others =
@@ -54,12 +52,19 @@ internal static class CorrectionRules
                     ? null
                     : SamePersonQuestion.OtherPerson
             ),
-            .. SamePersonQuestion.FindOthers(
+            .. SameTicketQuestion.FindOthers(
                 draft,
                 "changed-numbers",
-                Translatable("Attendees whose ticket number or booking reference seems to have changed"),
-                renumbered,
-                SamePersonQuestion.SamePerson
+                Translatable("Attendees whose ticket number, barcode or booking reference seems to have changed"),
+                byIsRenumbered[true],
+                SameTicketQuestion.SameTicket
+            ),
+            .. SameTicketQuestion.FindOthers(
+                draft,
+                "further-tickets",
+                Translatable("Attendees who seem to have a ticket under another number, barcode or booking reference"),
+                byIsRenumbered[false],
+                mayAllBeRenumbered ? null : SameTicketQuestion.OtherTicket
             ),
         ];
 
@@ -73,6 +78,12 @@ internal static class CorrectionRules
             var fitsList = isSameList && isAddressExplained && MayBeFromThisList(draft, row.Ticket!);
             return Likeness.HasSameNameRespelt(row) && (fitsList || Likeness.HasSimilarEmail(row));
         }
+
+        bool IsRenumbered(PlannedRow row) =>
+            Likeness.HasOneOtherIdentifier(row)
+            && Likeness.HasLikeHolder(row)
+            && MayBeFromThisList(draft, row.Ticket!)
+            && (repeatsList || (isComplete && Likeness.HasSameNumberReformatted(row)) || HadThisNumber(draft, row));
     }
 
     private static CorrectionPairing? CreatePairing(PlanDraft draft)
@@ -96,7 +107,8 @@ internal static class CorrectionRules
             .ListRows(draft)
             .Where(row => !PersonRules.HasOwnTicket(draft, row))
             .OrderBy(row => !row.IsValid)
-            .ThenBy(row => row.Key.TicketNumber, StringComparer.Ordinal);
+            .ThenBy(row => row.Key.TicketNumber, StringComparer.Ordinal)
+            .ThenBy(row => row.Incoming.BarcodeCell, StringComparer.Ordinal);
         return new(draft, [.. rows], [.. tickets]);
     }
 
@@ -108,6 +120,9 @@ internal static class CorrectionRules
         var hasKey = ticket.Reference.Length > 0 || TicketIndex.HasBarcode(ticket);
         return (hasKeyColumn || !hasKey) && draft.Baselines.FindIdentity(ticket.Id) is not null;
     }
+
+    private static bool HadThisNumber(PlanDraft draft, PlannedRow row) =>
+        row is { Barcode: null, Key.TicketNumber: not "" } && draft.Ids.FindCreatedFor(row)?.Id == row.CertificateId;
 
     private static bool KeepsName(PlannedRow row) =>
         NameKey.AreSame(CorrectionPairing.GetName(row), CorrectionPairing.GetName(row.Ticket!));

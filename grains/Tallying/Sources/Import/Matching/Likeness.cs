@@ -32,6 +32,10 @@ internal static class Likeness
         row.Key.Email.Length > 0
         && (row.Key.Email.Split('@')[0] == GetTicketEmail(row).Split('@')[0] || HasTypoInEmail(row));
 
+    public static bool MayHaveSameEmail(PlannedRow row) => !HasOtherEmail(row) || HasSimilarEmail(row);
+
+    public static bool HasLikeHolder(PlannedRow row) => MayHaveSameEmail(row) && HasSameNameRespelt(row);
+
     /// <remarks>Addresses that are numbered belong to different people.</remarks>
     public static bool HasTypoInEmail(PlannedRow row) =>
         HolderChangeRules.DifferByOneTypo(row.Key.Email, GetTicketEmail(row))
@@ -39,6 +43,28 @@ internal static class Likeness
 
     public static bool IsOtherPurchase(PlannedRow row) =>
         HasOtherTicketNumber(row) || HasOtherBarcode(row) || HasOtherBooking(row);
+
+    /// <summary>Returns whether only one of the ticket number, the barcode and the booking reference differs.</summary>
+    public static bool HasOneOtherIdentifier(PlannedRow row) =>
+        (HasOtherTicketNumber(row), HasOtherBarcode(row), HasOtherBooking(row))
+            is
+                (true, false, false)
+                or
+                (false, true, false)
+                or
+                (false, false, true);
+
+    /// <summary>Returns whether the ticket numbers differ only in a prefix or punctuation, like 17 and T-17.</summary>
+    public static bool HasSameNumberReformatted(PlannedRow row)
+    {
+        var (one, other) = (NameKey.From(row.Key.TicketNumber), NameKey.From(row.Ticket!.Reference));
+        return HasOtherTicketNumber(row)
+            && GetDigits(one) is { Length: > 0 } digits
+            && digits == GetDigits(other)
+            && (one.EndsWith(other, StringComparison.Ordinal) || other.EndsWith(one, StringComparison.Ordinal));
+    }
+
+    public static string GetDigits(string number) => string.Concat(number.Where(char.IsDigit)).TrimStart('0');
 
     public static bool HasOtherTicketNumber(PlannedRow row) =>
         Differ(row.Key.TicketNumber, PersonKey.NormalizeNumber(row.Ticket!.Reference));

@@ -109,7 +109,12 @@ internal static class PersonRules
 
     /// <summary>A row keeps the ticket that was created under its name, and a withdrawn one stays withdrawn.</summary>
     public static bool HasOwnTicket(PlanDraft draft, PlannedRow row) =>
-        draft.Ids.FindCreatedFor(row) is { } own && (own.Revoked || own.Erased || draft.Tickets.GetKey(own) == row.Key);
+        draft.Ids.FindCreatedFor(row) is { } own
+        && (
+            own.Revoked
+            || own.Erased
+            || (draft.Tickets.GetKey(own) == row.Key && (row.Barcode is null || !TicketIndex.HasBarcode(own)))
+        );
 
     /// <summary>Returns the unmatched rows that no ticket number will match.</summary>
     public static IEnumerable<PlannedRow> ListRows(PlanDraft draft)
