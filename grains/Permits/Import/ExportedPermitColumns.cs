@@ -46,6 +46,9 @@ public sealed record ExportedPermitColumns(ImportTable Table)
             .Where(column => column > 0)
             .ToDictionary(column => column, _ => Translatable("Filters rows"));
 
+    /// <summary>Returns false for a row that staff have added to the export.</summary>
+    public bool IsExported(SheetRow row) => Table.GetCell(row, CheckUrl).Length > 0;
+
     public bool IsFromSource(SheetRow row) => Table.GetCell(row, Source).Length > 0;
 
     public bool IsWithdrawn(SheetRow row) => s_statuses[Table.GetCell(row, Status)].Contains(PermitStatus.Withdrawn);

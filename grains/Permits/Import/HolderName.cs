@@ -38,7 +38,15 @@ internal sealed class HolderName
         }
 
         var sharesPart = _last == other._last || (_first.Length > 0 && _first == other._first);
-        return sharesPart ? NameLikeness.Partly : NameLikeness.Other;
+        if (sharesPart)
+        {
+            return NameLikeness.Partly;
+        }
+
+        var hasFullName = _first.Length == 0 || other._first.Length == 0;
+        return hasFullName && _words.Intersect(other._words, StringComparer.Ordinal).Any()
+            ? NameLikeness.OneWord
+            : NameLikeness.Other;
     }
 
     /// <remarks>A surname alone fits the whole family.</remarks>
@@ -59,5 +67,8 @@ internal enum NameLikeness
 
     /// <summary>Only the first or only the last name is the same.</summary>
     Partly,
+
+    /// <summary>Full names share a word, which can be the first or the last name.</summary>
+    OneWord,
     Other,
 }

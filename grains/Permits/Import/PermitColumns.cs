@@ -92,6 +92,7 @@ public static class PermitColumns
     {
         Content = FieldContent.LastDay,
         IsEnd = true,
+        CanBeEmptied = true,
     };
 
     public static readonly ImportField Number = new(

@@ -202,7 +202,12 @@ internal static class PermitCorrections
     {
         public ImportRow Row => Series[^1].Row;
 
-        /// <summary>A permit keeps its number, so a correction would leave the row's number invalid.</summary>
-        public bool IsLikely => Likeness.IsLikely && (Series[^1].Number ?? Permit.Number) == Permit.Number;
+        /// <summary>Two numbers that the office has given speak for two permits.</summary>
+        public bool IsLikely =>
+            Likeness.IsLikely
+            && (
+                (Series[^1].Number ?? Permit.Number) == Permit.Number
+                || (Row.Outcome is ImportOutcome.New && PermitNumbers.LooksAssigned(Permit.Number))
+            );
     }
 }

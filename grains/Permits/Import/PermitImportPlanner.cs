@@ -134,9 +134,14 @@ public sealed class PermitImportPlanner
             // The other warnings of a new row do not apply to a stored permit.
             var row = planned.Row with { Outcome = ImportOutcome.Updated, Problem = null, Warnings = [] };
             var hasOtherNumber = (planned.Number ?? chosen.Number) != chosen.Number;
+
+            // As a reference, the office's own number finds the permit in later files.
+            var becomesReference = hasOtherNumber && PermitNumbers.LooksAssigned(chosen.Number);
+            var reference = ImportRow.JoinDetails($"{planned.Number}", planned.Entry.Reference);
             return planned with
             {
                 Row = WarnAboutCells(row.WarnIfProblem(hasOtherNumber ? s_numberKept : null), planned.Entry, screening),
+                Entry = becomesReference ? planned.Entry with { Reference = reference } : planned.Entry,
                 Number = chosen.Number,
                 IsConfirmed = true,
                 IsNewHolder = chosen.IsNewHolder,

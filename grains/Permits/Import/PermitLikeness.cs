@@ -52,7 +52,7 @@ internal sealed class PermitLikeness
     public bool IsSimilar => _permit.Overlaps(_row) ? IsSimilarOnSameDays() : IsAnotherTerm();
 
     /// <summary>Whether the row is more likely a correction than another permit.</summary>
-    public bool IsLikely => IsLikelySameHolder() && IsLikelySamePermit() && !MayReplaceWithdrawn;
+    public bool IsLikely => (IsMistypedTwice || (IsLikelySameHolder() && IsLikelySamePermit())) && !MayReplaceWithdrawn;
 
     /// <summary>Whether the row's dates are exactly one of the permit's terms.</summary>
     public bool HasTerm => _permit.Terms.Contains(_row.GetTerm());
@@ -75,6 +75,18 @@ internal sealed class PermitLikeness
     private bool HasOtherIdentifier =>
         _contradictions.Exists(key => SimilarPermits.IsIdentifier(key, _row.GetValue(key)));
 
+    /// <summary>Relatives have similar names and consecutive references, but their plates are unrelated.</summary>
+    private bool IsMistypedTwice =>
+        _name is NameLikeness.Mistyped
+        && DifferenceCount == 2
+        && _contradictions is [var key]
+        && key != PermitColumns.Reference.Name
+        && HasOtherIdentifier
+        && HolderChangeRules.DifferByOneTypo(
+            NameKey.From(_permit.Entry.GetValue(key)),
+            NameKey.From(_row.GetValue(key))
+        );
+
     private static bool DescribesHolder(string key) =>
         key == PermitColumns.LastName.Name
         || key == PermitColumns.FirstName.Name
@@ -86,8 +98,13 @@ internal sealed class PermitLikeness
         _name switch
         {
             NameLikeness.Same => IsConfirmed || HasSameBirthDate || HasFewDifferences,
-            NameLikeness.Mistyped => IsConfirmed || HasFewDifferences || (HasSameBirthDate && DifferenceCount <= 2),
-            NameLikeness.Partly => _sharesIdentifier || (HasSameBirthDate && (IsConfirmed || HasFewDifferences)),
+            NameLikeness.Mistyped => IsConfirmed
+                || HasFewDifferences
+                || IsMistypedTwice
+                || (HasSameBirthDate && DifferenceCount <= 2),
+            NameLikeness.Partly or NameLikeness.OneWord => _sharesIdentifier
+                || (HasSameBirthDate && (IsConfirmed || HasFewDifferences))
+                || (IsConfirmed && _isListedAgain && HasSameFirstName && !HasOtherBirthDate),
             _ => _sharesIdentifier,
         };
 
@@ -108,7 +125,7 @@ internal sealed class PermitLikeness
             (NameLikeness.Mistyped, true) => _isListedAgain && _sharesIdentifier && HasSameFirstName,
             (NameLikeness.Partly, false) when HasSameFirstName => IsConfirmed || (HasSameBirthDate && _isListedAgain),
             (NameLikeness.Partly, false) => HasSameBirthDate && _isListedAgain && _sharesIdentifier,
-            _ => HasSameFirstName && HasSameBirthDate && _isListedAgain && _sharesIdentifier,
+            _ => HasSameFirstName && HasSameBirthDate && _isListedAgain && IsConfirmed,
         };
 
     private bool MayBeTwin() => !HasSameFirstName && !IsConfirmed && (!_isListedAgain || HasOtherIdentifier);

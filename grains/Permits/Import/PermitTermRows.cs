@@ -14,9 +14,16 @@ internal static class PermitTermRows
     /// <summary>An earlier term that shares at most a tenth of its days looks like the one before.</summary>
     private const int PredecessorOverlapDivisor = 10;
 
+    /// <summary>A term of at most a month that ends on the day before another may have the wrong month.</summary>
+    private const int MaxDaysOfShortTerm = 31;
+
+    private static readonly ImportChoice s_correct = new(
+        Correct,
+        Translatable("A correction: replace the stored term")
+    );
     private static readonly ImportChoice[] s_choices =
     [
-        new(Correct, Translatable("A correction: replace the stored term")),
+        s_correct,
         new(Renew, Translatable("A renewal: keep the stored term, and add the new days")),
     ];
 
@@ -27,6 +34,9 @@ internal static class PermitTermRows
         Resized,
         LikelyCorrection,
         LikelyRenewal,
+
+        /// <summary>They end before a term that an import has set, and probably correct it.</summary>
+        Earlier,
     }
 
     /// <param name="permits">The rows of each permit.</param>
@@ -37,11 +47,9 @@ internal static class PermitTermRows
         {
             var rows = group.ToList();
             var texts = rows.ConvertAll(row =>
-                (Key: $"{row.Permit.Number}/{row.Term.Starts:O}", row.Line, Text: DescribeDoubt(row))
+                (Key: $"{row.Permit.Number}/{row.Term.Starts:O}", row.Line, Text: DescribeDoubt(row, group.Key))
             );
-            var text = texts is [var only]
-                ? only.Text
-                : Translatable("Do the new dates of these rows correct a term, or renew the permit?");
+            var text = texts is [var only] ? only.Text : DescribeDoubts(group.Key);
             var answers = questions.AskForEach(CreateQuestion(group.Key, text, rows.Count), texts);
             foreach (var row in rows.Where((_, index) => answers[index] is Renew))
             {
@@ -133,10 +141,14 @@ internal static class PermitTermRows
             }
         }
 
-        // Dates that have passed come from an old file, and only complete the permit's past.
-        foreach (var row in rows.Where(row => row.CorrectedTerm is null && row.Term.Ends >= today).Reverse())
+        // Dates that have passed cannot correct a term that no import has set. They complete the permit's past.
+        foreach (var row in rows.Where(row => row.CorrectedTerm is null).Reverse())
         {
-            if (unlisted.Find(term => term.Starts > row.Term.Ends) is { } next)
+            var imported = row.Permit.Baseline?.Terms ?? [];
+            if (
+                unlisted.Find(term => term.Starts > row.Term.Ends) is { } next
+                && (row.Term.Ends >= today || imported.Contains(next))
+            )
             {
                 unlisted.Remove(next);
                 row.CorrectedTerm = next;
@@ -177,6 +189,11 @@ internal static class PermitTermRows
 
         if (listed.Contains(stored))
         {
+            if (row.Term.Ends < stored.Starts)
+            {
+                return Doubt.Earlier;
+            }
+
             return terms.Count(row.Term.IsVersionOf) == 1 ? Doubt.Resized : Doubt.LikelyCorrection;
         }
 
@@ -193,7 +210,7 @@ internal static class PermitTermRows
     {
         if (!term.Overlaps(stored))
         {
-            return term.Ends.AddDays(1) < stored.Starts;
+            return term.Ends.AddDays(1) < stored.Starts || CountCommonDays(term, term) <= MaxDaysOfShortTerm;
         }
 
         var common = CountCommonDays(term, stored);
@@ -228,19 +245,46 @@ internal static class PermitTermRows
             {
                 Suggestion = Correct,
             },
+            Doubt.Earlier => new(
+                "term-earlier",
+                Translatable("Dates before a term"),
+                text,
+                count,
+                [s_correct, new(Renew, Translatable("An earlier term: keep the stored term, and add this one"))]
+            )
+            {
+                Suggestion = Correct,
+            },
             _ => new("term-added", Translatable("Dates that look like another term"), text, count, s_choices)
             {
                 Suggestion = Renew,
             },
         };
 
-    private static LocalizableText DescribeDoubt(MatchedRow row) =>
-        Translatable(
-            "{name} has the term {stored} here, and {imported} in the file. Is that a correction or a renewal?",
-            row.Planned.Row.Name,
-            Describe(ListReplaced(row, row.Term)),
-            Describe(row.Term)
-        );
+    private static LocalizableText DescribeDoubts(Doubt doubt) =>
+        doubt is Doubt.Earlier
+            ? Translatable("Do the new dates of these rows correct a term, or add an earlier one?")
+            : Translatable("Do the new dates of these rows correct a term, or renew the permit?");
+
+    private static LocalizableText DescribeDoubt(MatchedRow row, Doubt doubt)
+    {
+        var name = row.Planned.Row.Name;
+        var stored = Describe(ListReplaced(row, row.Term));
+        var imported = Describe(row.Term);
+        return doubt is Doubt.Earlier
+            ? Translatable(
+                "{name} has the term {stored} here, and {imported} in the file. Is that a correction or an earlier term?",
+                name,
+                stored,
+                imported
+            )
+            : Translatable(
+                "{name} has the term {stored} here, and {imported} in the file. Is that a correction or a renewal?",
+                name,
+                stored,
+                imported
+            );
+    }
 
     private static string Describe(List<PermitTerm> terms) => string.Join(", ", terms.Select(Describe));
 

@@ -83,6 +83,14 @@ internal sealed class ImportedKinds
         }
 
         var known = matcher.Find(request.Number, (request with { Ends = starts }).ToEntry());
+
+        // An export leaves the last day empty only for a permit that has none, whatever its kind.
+        var isRestored = known is null && _export?.IsExported(row) is true;
+        if (isRestored || CellFormats.IsEndless(row[Table.Columns[PermitColumns.Ends]]))
+        {
+            return request with { Ends = PermitTerm.NoEnd };
+        }
+
         var kind = request.Kind ?? known?.Entry.Kind;
         var storedEnd = known?.Terms.FirstOrDefault(term => term.Starts == starts)?.Ends;
         var staysWithoutEnd = storedEnd == PermitTerm.NoEnd && kind == known?.Entry.Kind;
@@ -209,7 +217,7 @@ internal sealed class ImportedKinds
         )
         {
             Value = name,
-            Suggestion = !rows.Exists(HasEnd) && RunsUntilCancelled() ? CreateWithoutEnd : Create,
+            Suggestion = !rows.TrueForAll(HasEnd) && RunsUntilCancelled() ? CreateWithoutEnd : Create,
             HoldsForNextFile = true,
         };
         var answer = _questions.Ask(question);

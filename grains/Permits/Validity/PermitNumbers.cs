@@ -37,6 +37,8 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
     internal async Task<long> DeriveAsync(PermitEntry entry, CancellationToken cancellationToken) =>
         ToNumber(HMACSHA256.HashData(await GetKeyAsync(cancellationToken), EncodeIdentity(entry)));
 
+    internal static bool LooksAssigned(long number) => number is >= FirstNumber and < FirstNumber + (long)NumberCount;
+
     private static byte[] EncodeIdentity(PermitEntry entry)
     {
         // Details count only where no reference tells a holder's permits apart. Otherwise, importing one more column

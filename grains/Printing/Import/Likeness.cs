@@ -8,10 +8,22 @@ internal static class Likeness
     private const int MinNumberLength = 3;
 
     public static bool AreSimilarSurnames(string stored, string listed) =>
-        IsOneSlipApart(NameKey.From(stored), NameKey.From(listed), MinSurnameLength)
+        IsMistypedSurname(stored, listed)
         || HasAllWords(stored, listed)
         || HasAllWords(listed, stored)
         || IsGarbled(stored, listed);
+
+    public static bool IsMistypedSurname(string stored, string listed) =>
+        IsOneSlipApart(NameKey.From(stored), NameKey.From(listed), MinSurnameLength);
+
+    /// <summary>Returns keys of which two surnames share one if they are a slip apart, so that few are compared.</summary>
+    /// <remarks>They are the hashes of the surname, whole and without each of its letters.</remarks>
+    public static IEnumerable<int> ListSlipKeys(string surname)
+    {
+        var key = NameKey.From(surname);
+        var shortened = Enumerable.Range(0, key.Length).Select(index => key.Remove(index, 1));
+        return shortened.Prepend(key).Select(text => StringComparer.Ordinal.GetHashCode(text)).Distinct();
+    }
 
     public static bool AreSimilarNumbers(string stored, string listed) =>
         IsOneSlipApart(NameKey.From(stored).TrimStart('0'), NameKey.From(listed).TrimStart('0'), MinNumberLength);

@@ -22,19 +22,22 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
         Func<int, string> getWholeName
     )
     {
-        if (absent.Count == 0)
+        if (absent.Count == 0 || unmatched.Count == 0)
         {
             return [];
         }
 
         var bySurname = absent.ToLookup(member => NameKey.From(member.Surname), StringComparer.Ordinal);
+        var bySlipKey = absent
+            .SelectMany(member => Likeness.ListSlipKeys(member.Surname), (member, key) => (Key: key, Member: member))
+            .ToLookup(pair => pair.Key, pair => pair.Member);
         var paired = new HashSet<long>();
-        var similar = Pair(unmatched, HasSimilarNumbers);
+        var pairedLines = new HashSet<int>();
+        var similar = Pair(HasSimilarNumbers);
 
         // In a file of newcomers, a namesake with the next number is more likely a relative.
         var isWholeList = (known.Members.Count - absent.Count + similar.Count) * 2 > known.Members.Count;
-        var rest = unmatched.ExceptBy(similar.Select(pair => pair.Line), row => row.Key);
-        var unlike = isWholeList ? Pair(rest, (_, _) => true) : [];
+        var unlike = isWholeList ? Pair((_, _) => true) : [];
 
         var renumbered = new Dictionary<int, PrintOwner>();
         Ask(similar, example =>
@@ -51,7 +54,7 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
             SamePersonQuestion.Create(
                 "namesake",
                 Translatable(
-                    "New numbers with the name of a member who is not in the file, such as {example}",
+                    "New numbers with a name like that of a member who is not in the file, such as {example}",
                     example
                 ),
                 unlike.Count
@@ -62,18 +65,35 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
         );
         return renumbered;
 
-        List<Candidate> Pair(IEnumerable<KeyValuePair<int, NewMember>> rows, Func<PrintOwner, NewMember, bool> fits)
+        // A row with a similar surname must not take the member whose surname another row has exactly.
+        List<Candidate> Pair(Func<PrintOwner, NewMember, bool> fits)
+        {
+            var exact = PairWith(ListNamesakes, fits);
+            var mistyped = PairWith(
+                (_, row) => Likeness.ListSlipKeys(row.Surname).SelectMany(key => bySlipKey[key]),
+                (member, row) => Likeness.IsMistypedSurname(member.Surname, row.Surname) && fits(member, row)
+            );
+            return [.. exact.Concat(mistyped).OrderBy(candidate => candidate.Line)];
+        }
+
+        IEnumerable<PrintOwner> ListNamesakes(int line, NewMember row) =>
+            bySurname[NameKey.From(row.Surname)].Concat(bySurname[NameKey.From(getWholeName(line))]);
+
+        List<Candidate> PairWith(
+            Func<int, NewMember, IEnumerable<PrintOwner>> listMembers,
+            Func<PrintOwner, NewMember, bool> fits
+        )
         {
             var candidates = new List<Candidate>();
-            foreach (var (line, row) in rows)
+            foreach (var (line, row) in unmatched.Where(pair => !pairedLines.Contains(pair.Key)))
             {
-                var member = bySurname[NameKey.From(row.Surname)]
-                    .Concat(bySurname[NameKey.From(getWholeName(line))])
+                var member = listMembers(line, row)
                     .Take(MaxNamesakes)
                     .FirstOrDefault(namesake => !paired.Contains(namesake.Id) && fits(namesake, row));
                 if (member is not null)
                 {
                     paired.Add(member.Id);
+                    pairedLines.Add(line);
                     candidates.Add(new(line, member, row));
                 }
             }
@@ -190,6 +210,9 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
 
     private sealed record Candidate(int Line, PrintOwner Member, NewMember Row)
     {
-        public string Text => $"{Show(Member)} → {ImportRow.JoinDetails(Row.UnionNumber, Row.StudentNumber)}";
+        public string Text =>
+            $"{Show(Member)} → {ImportRow.JoinDetails(NewSurname, Row.UnionNumber, Row.StudentNumber)}";
+
+        private string? NewSurname => NameKey.AreSame(Member.Surname, Row.Surname) ? null : Row.Surname;
     }
 }

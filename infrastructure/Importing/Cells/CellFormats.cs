@@ -30,6 +30,9 @@ public sealed class CellFormats(
     /// </summary>
     public bool RepairsStored { get; init; }
 
+    /// <summary>Returns whether a last day is a word such as "never".</summary>
+    public static bool IsEndless(string cell) => s_endlessWords.Contains(NameKey.From(cell));
+
     /// <summary>Returns the table whose <see cref="ImportTable.GetCell"/> gives cells without a format.</summary>
     public ImportTable Resolve()
     {
@@ -74,7 +77,7 @@ public sealed class CellFormats(
 
         string Respell(string cell)
         {
-            if (CellKinds.IsBlank(cell) || (field.IsEnd && s_endlessWords.Contains(NameKey.From(cell))))
+            if (CellKinds.IsBlank(cell) || (field.IsEnd && IsEndless(cell)))
             {
                 return "";
             }

@@ -49,11 +49,11 @@ internal sealed class ColumnFinder
                     FieldContent.GivenName => names.Given,
                     FieldContent.Surname => names.Surname,
                     FieldContent.Email => email,
+                    FieldContent.LastDay when period.End > 0 => period.End,
                     _ when pair.Value > 0 => pair.Value,
                     FieldContent.Holder => holder.Name,
                     FieldContent.HolderGivenName => holder.GivenName,
                     FieldContent.FirstDay => period.Start,
-                    FieldContent.LastDay => period.End,
                     _ => 0,
                 }
         );
@@ -71,7 +71,7 @@ internal sealed class ColumnFinder
         {
             { IsStatus: true } => GetValues(column).Kind is ValueKind.Date or ValueKind.Amount,
             { Content: FieldContent.FirstDay or FieldContent.LastDay } => Mostly(column, cell =>
-                cell.Any(char.IsLetter)
+                cell.Any(char.IsLetter) && !IsBlank(cell) && !CellFormats.IsEndless(cell)
             ) && !_sample.Exists(row => IsDate(row[column])),
             _ => false,
         };
@@ -98,10 +98,14 @@ internal sealed class ColumnFinder
         return found > 0 ? found : named;
     }
 
-    private (int Start, int End) FindPeriod() =>
-        Lacks(FieldContent.FirstDay) || Lacks(FieldContent.LastDay)
-            ? PeriodFinder.Find(_rows, _free.Select(GetValues), (Get(FieldContent.FirstDay), Get(FieldContent.LastDay)))
+    private (int Start, int End) FindPeriod()
+    {
+        var end = Get(FieldContent.LastDay);
+        var isEndEmpty = end > 0 && !HasValues(end);
+        return Lacks(FieldContent.FirstDay) || Lacks(FieldContent.LastDay) || isEndEmpty
+            ? PeriodFinder.Find(_rows, _free.Select(GetValues), (Get(FieldContent.FirstDay), isEndEmpty ? 0 : end))
             : (0, 0);
+    }
 
     private bool Lacks(FieldContent content) => Recognised.Any(pair => pair.Key.Content == content && pair.Value == 0);
 

@@ -184,6 +184,41 @@ public sealed class PermitKindTests
         Assert.Equal("2035-12-31", $"{(await office.GetAsync($"{Register}/manual_820011"))["ends"]}");
     }
 
+    [Theory]
+    [InlineData("Shop", "", null)]
+    [InlineData("Shop", "n/a", null)]
+    [InlineData("Terrace", "", "2027-05-31")]
+    [InlineData("Terrace", "never", null)]
+    public async Task Import_WhoseOnlyLastDayIsTakenOut_GivesTheUsualOneOrNone(string kind, string cell, string? ends)
+    {
+        await using var office = await ConnectedOffice.StartAsync();
+        await PutKindAsync(office, "shop", new { name = "Shop", hasNoEnd = true });
+        await PutKindAsync(office, "terrace", new { name = "Terrace", months = 12 });
+        var start = $"Permit number,Name,Kind,Start date,Expiry date\n820021,Ada King,{kind},2026-06-01,";
+        await ImportAsync(office, start + "2026-12-31");
+
+        Assert.Equal("""{"updated":1}""", await ImportAsync(office, start + cell));
+
+        Assert.Equal(ends, (string?)(await office.GetAsync($"{Register}/manual_820021"))["ends"]);
+        Assert.Equal("""{"unchanged":1}""", await ImportAsync(office, start + cell));
+    }
+
+    [Fact]
+    public async Task Import_OfAnotherOfficesExport_KeepsAPermitWithoutAnEndBesideOneWithAnEnd()
+    {
+        await using var office = await ConnectedOffice.StartAsync();
+        const string Rows = """
+            Permit number,Surname,First day of the permit,Last day of the permit,Link to the public check,Kind of permit
+            820031,Ada King,2026-01-01,,https://example.org/permit#820031/1,Shop
+            820032,Bo Li,2026-01-01,2026-12-31,https://example.org/permit#820032/2,Shop
+            """;
+
+        Assert.Equal("""{"new":2}""", await ImportAsync(office, Rows, "suggestions=true"));
+
+        Assert.Null((await office.GetAsync($"{Register}/manual_820031"))["ends"]);
+        Assert.True((bool)(await office.GetAsync($"{Register}/kinds/shop"))["hasNoEnd"]!);
+    }
+
     [Fact]
     public async Task SheetAndQrCode_OfAPermitWithoutAnEnd_HaveNoLastDay()
     {

@@ -101,6 +101,10 @@ public sealed class MemberIdentityImportTests
     [InlineData("Roux;55011|Blanc;7702", "number", "same")]
     [InlineData("Roux;5502", "number", "other")]
     [InlineData("Roux;9377|Blanc;7702|Caron;8803", "namesake", "other")]
+    [InlineData("Rouxe;5510|Blanc;7702", "number", "same")]
+    [InlineData("Ruox;551|Blanc;7702", "number", "same")]
+    [InlineData("Doux;5502", "number", "other")]
+    [InlineData("Rouxe;9377|Blanc;7702|Caron;8803", "namesake", "other")]
     [InlineData("Rouxe;5501", "surname", "same")]
     [InlineData("Roux-Petit;5501", "surname", "same")]
     [InlineData("Weber;5501", "surname", "other")]
@@ -127,6 +131,14 @@ public sealed class MemberIdentityImportTests
     [Fact]
     public void Plan_RelativeOfAListedMember_AsksNothing() =>
         Assert.Empty(Plan("Surname;Card number|Roux;5501|Roux;5502", "ROUX;5501").Questions);
+
+    [Fact]
+    public void Plan_NewcomerWithTheNextNumberOfAnAbsentMember_IsNotTakenForThem()
+    {
+        var plan = Plan("Surname;Card number|Weber;5502|Blanc;7702|Caron;8803", "ROUX;5501|BLANC;7702|CARON;8803");
+
+        Assert.Equal("absent", Assert.Single(plan.Questions).Id);
+    }
 
     /// <param name="file">The lines, separated by bars.</param>
     /// <param name="stored">The members as <c>surname;number</c>, separated by bars. Their IDs start at 1.</param>

@@ -79,6 +79,7 @@ public sealed class PermitImportPlannerTests
         "number:1 lastName:2 ends:3 starts:4"
     )]
     [InlineData("Betreiber;Beginn;Ende|Kiosk Nord;1. März 2027;31. Oktober 2027", "lastName:1 starts:2 ends:3")]
+    [InlineData("Name;Start;End;Good through|Ada King;2027-02-01;;2027-12-31", "lastName:1 starts:2 ends:4")]
     [InlineData("Name;Loppuu;Alkaa|Ada King;2027-12-31;2027-02-01", "lastName:1 ends:2 starts:3")]
     public void Plan_PublicRegister_ProposesHolderAndPeriodWithoutAQuestion(string file, string columns)
     {

@@ -22,6 +22,8 @@ public sealed class PermitMatchingTests
     [InlineData($"Marie;Roux;1980-05-06;{Year};Delivery;AB12CDE")]
     [InlineData($"Marie;Roux;1980-05-06;{Year};Parking;AB12CDF")]
     [InlineData($"Marie;Rouxe;1980-05-06;{Year};Parking;")]
+    [InlineData($"Marie;Rouxe;;{Year};Parking;AB12CDF")]
+    [InlineData($"Maire;Roux;1980-05-06;{Year};Parking;AB21CDE")]
     [InlineData("Marie;Roux;1980-05-06;2028-01-01;2028-12-31;Parking;AB12CDE")]
     public void Plan_CorrectedRowWithoutANumber_AsksAndSuggestsItsPermit(string row)
     {
@@ -90,6 +92,10 @@ public sealed class PermitMatchingTests
     [InlineData("2026-11-01;2027-12-31", "term-resized", "correct", "2026-11-01;2027-12-31")]
     [InlineData("2027-12-01;2028-11-30", "term-added", "renew", $"{Year}|2027-12-01;2028-11-30")]
     [InlineData("2026-01-01;2027-01-01", "term-added", "renew", $"2026-01-01;2027-01-01|{Year}")]
+    [InlineData("2026-01-01;2026-12-31", "term-added", "renew", $"2026-01-01;2026-12-31|{Year}")]
+    [InlineData("2026-12-05;2026-12-12", "term-earlier", "correct", "2026-12-05;2026-12-12")]
+    [InlineData("2026-12-01;2026-12-31", "term-earlier", "correct", "2026-12-01;2026-12-31")]
+    [InlineData("2027-01-01;never", "term-resized", "correct", "2027-01-01;9999-01-01")]
     [InlineData("2028-01-01;2028-12-31", null, null, $"{Year}|2028-01-01;2028-12-31")]
     public void Plan_NewDates_SuggestsACorrectionOrARenewal(string dates, string? id, string? suggestion, string terms)
     {
@@ -106,6 +112,7 @@ public sealed class PermitMatchingTests
     [InlineData("2027-02-01;2028-01-31", "term-changed", $"{Year}|2027-02-01;2028-01-31")]
     [InlineData("2027-01-01;2028-12-31", "term-resized", $"{Year}|2028-01-01;2028-12-31")]
     [InlineData("2027-03-01;2027-10-31", "term-resized", Year)]
+    [InlineData("2026-12-05;2026-12-12", "term-earlier", $"2026-12-05;2026-12-12|{Year}")]
     public void Plan_NewDatesAnsweredAsARenewal_KeepsTheStoredTerm(string dates, string id, string terms)
     {
         var stored = Store(ToNumbered(Year), "Permit number;");
@@ -165,6 +172,39 @@ public sealed class PermitMatchingTests
         var stored = Store(Roux).ConvertAll(permit => permit with { IsWithdrawn = true });
 
         Assert.Equal(suggestion, Assert.Single(Plan(stored, row).Questions).Suggestion);
+    }
+
+    [Theory]
+    [InlineData("Mia;Roux;1980-05-06", "Mia;Keller;1980-05-06", "correct")]
+    [InlineData("Mia;Roux;", "Mia;Keller;", "correct")]
+    [InlineData(";Mia Roux;1980-05-06", ";Mia Keller;1980-05-06", "correct")]
+    [InlineData(";Mia Roux;", ";Mia Keller;", "separate")]
+    public void Plan_NewSurnameAndPlateWithTheSameAddress_Asks(string before, string after, string suggestion)
+    {
+        const string Other = $"omar@example.org;{Bystander}";
+        var stored = Store($"mia@example.org;{before};{Year};Parking;AB12CDE|{Other}", "Email;");
+
+        var plan = Plan(stored, $"mia@example.org;{after};{Year};Parking;KL99MNO|{Other}", "Email;");
+
+        var question = Assert.Single(plan.Questions);
+        Assert.Equal((suggestion, null), (question.Suggestion, question.Answer));
+    }
+
+    [Fact]
+    public void Plan_NumberForAPermitWithAnAssignedOne_BecomesItsReference_AndIsAskedAboutOnce()
+    {
+        const long Assigned = 500_000_000_001;
+        var stored = Store(Roux).ConvertAll(permit => permit with { Number = Assigned });
+
+        var first = Plan(stored, $"700101;{Roux}", "Permit number;");
+        var write = Assert.Single(first.Permits);
+        var corrected = stored[0] with { Entry = write.Entry, Baseline = write.Baseline };
+        var second = Plan([corrected], $"700101;{Roux}", "Permit number;");
+
+        Assert.Equal("correct", Assert.Single(first.Questions).Suggestion);
+        Assert.Equal((Assigned, "700101"), (write.Number, write.Entry.Reference));
+        Assert.Empty(second.Questions);
+        Assert.Equal(ImportOutcome.Unchanged, Assert.Single(second.Permits).Row.Outcome);
     }
 
     private static string ToNumbered(string terms) =>
