@@ -273,7 +273,7 @@ internal static class PermitTermRows
         var imported = Describe(row.Term);
         return doubt is Doubt.Earlier
             ? Translatable(
-                "{name} has the term {stored} here, and {imported} in the file. Is that a correction or an earlier term?",
+                "{name} has the term {stored} here, and {imported} in the file. Is that a correction or another term?",
                 name,
                 stored,
                 imported

@@ -16,7 +16,7 @@ internal static class Likeness
     public static bool IsMistypedSurname(string stored, string listed) =>
         IsOneSlipApart(NameKey.From(stored), NameKey.From(listed), MinSurnameLength);
 
-    /// <summary>Returns keys of which two surnames share one if they are a slip apart, so that few are compared.</summary>
+    /// <summary>Returns lookup keys, of which two surnames share one if they are a slip apart.</summary>
     /// <remarks>They are the hashes of the surname, whole and without each of its letters.</remarks>
     public static IEnumerable<int> ListSlipKeys(string surname)
     {

@@ -321,9 +321,7 @@ public sealed class PermitRegisterTests(PermitApi api)
         var start = $"{Header}{own},Trewin {own},1965-02-03,";
         await ImportAsync(start + first);
 
-        var added = await ImportAsync(start + second, "&answers=term-added:renew");
-
-        Assert.Equal("""{"updated":1}""", added["counts"]!.ToJsonString());
+        Assert.Equal("""{"updated":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
         Assert.Equal("""{"unchanged":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
         Assert.Equal("""{"unchanged":1}""", (await ImportAsync(start + first))["counts"]!.ToJsonString());
         var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/{asked}/1965-02-03");
