@@ -62,13 +62,7 @@ public static class MemberColumns
     public static readonly ImportField LastDay = new(
         "lastDay",
         Translatable("Last day"),
-        "last day, expiry date, expiration date, date of expiry, expiry, expiration, expires, expires on, dateexpiry, "
-            + "valid until, valid to, valid through, end date, dernier jour, date d’expiration, expire le, échéance, "
-            + "date d’échéance, date de fin, fin de validité, date de fin de validité, valable jusqu’au, "
-            + "valide jusqu’au, letzter tag, ablaufdatum, gültig bis, ablauf, enddatum, último día, "
-            + "fecha de caducidad, fecha de vencimiento, fecha de expiración, caducidad, vencimiento, válido hasta, "
-            + "fecha de fin, fecha fin, последний день, срок действия, действителен до, действует до, "
-            + "дата окончания, تاريخ الانتهاء, تاريخ انتهاء الصلاحية, صالح حتى",
+        LastDayHeaders.All,
         IsDate: true
     )
     {

@@ -25,7 +25,8 @@ internal sealed class ColumnFinder
         _headers = headers;
         _rows = rows;
         _sample = [.. rows.Take(SampleRows)];
-        var contradicted = named.Where(pair => pair.Value > 0 && IsContradicted(pair.Key, pair.Value));
+        var hasOrders = named.Any(pair => pair.Value > 0 && pair.Key is { IsFromShop: true, IsIdentifier: true });
+        var contradicted = named.Where(pair => pair.Value > 0 && IsContradicted(pair.Key, pair.Value, hasOrders));
         Recognised = named.SetItems(contradicted.Select(pair => KeyValuePair.Create(pair.Key, 0)));
         _free = [.. Enumerable.Range(1, headers.Length).Except(Recognised.Values)];
     }
@@ -65,16 +66,28 @@ internal sealed class ColumnFinder
 
     private static bool IsSingleWord(string cell) => IsText(cell) && !cell.Contains(' ', StringComparison.Ordinal);
 
+    /// <summary>Returns whether a header names some last day, but is not among the field's own.</summary>
+    private static bool IsGeneralEnd(ImportField field, string header) =>
+        LastDayHeaders.Contains(header)
+        && !field
+            .GetKnownHeaders()
+            .Select(ImportTable.NormalizeHeader)
+            .Contains(ImportTable.NormalizeHeader(header), StringComparer.Ordinal);
+
     /// <summary>Returns whether the values show another meaning, as streets under "From" and "To" do.</summary>
-    private bool IsContradicted(ImportField field, int column) =>
+    /// <param name="hasOrders">Whether the file has order numbers, beside which "Expires" may be about paying.</param>
+    private bool IsContradicted(ImportField field, int column, bool hasOrders) =>
         field switch
         {
             { IsStatus: true } => GetValues(column).Kind is ValueKind.Date or ValueKind.Amount,
-            { Content: FieldContent.FirstDay or FieldContent.LastDay } => Mostly(column, cell =>
-                cell.Any(char.IsLetter) && !IsBlank(cell) && !CellFormats.IsEndless(cell)
-            ) && !_sample.Exists(row => IsDate(row[column])),
+            { Content: FieldContent.FirstDay or FieldContent.LastDay } => HoldsOnlyWords(column),
+            { IsEnd: true } when IsGeneralEnd(field, _headers[column - 1]) => hasOrders || HoldsOnlyWords(column),
             _ => false,
         };
+
+    private bool HoldsOnlyWords(int column) =>
+        Mostly(column, cell => cell.Any(char.IsLetter) && !IsBlank(cell) && !CellFormats.IsEndless(cell))
+        && !_sample.Exists(row => IsDate(row[column]));
 
     private (int Name, int GivenName) FindHolder()
     {

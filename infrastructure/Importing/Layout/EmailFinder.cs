@@ -28,21 +28,32 @@ internal static class EmailFinder
         return cells.Count(cell => CellKinds.IsEmail(cell) && MailAddresses.IsValid(cell)) * 2 > cells.Count;
     }
 
-    /// <summary>Names the columns of addresses that are not used, unless a header or the user has chosen one.</summary>
-    /// <remarks>The question has a default answer, so it informs and never stops an import.</remarks>
+    /// <summary>Names the columns of addresses that are not used, unless the user has chosen one.</summary>
+    /// <remarks>
+    /// Beside a column that its header names, only the rows without an address count. The question has a default
+    /// answer, so it informs and never stops an import.
+    /// </remarks>
     public static void MentionUnused(ImportTable table, QuestionList questions)
     {
         var fields = table.Columns.Where(pair => pair.Key.Content is FieldContent.Email or FieldContent.OtherEmail);
         var email = fields.FirstOrDefault(pair => pair.Key.Content is FieldContent.Email).Key;
-        if (email is null || fields.Any(pair => IsSettled(pair.Key, pair.Value)))
+        if (email is null || fields.Any(pair => pair.Value > 0 && pair.Value != table.DetectedColumns[pair.Key]))
         {
             return;
         }
 
+        var named = fields.Where(pair => table.RecognisedColumns[pair.Key] > 0).Select(pair => pair.Value).ToList();
+        if (named.Count > 0 && (table.IsOwnExport || named.TrueForAll(column => column == 0)))
+        {
+            return;
+        }
+
+        var used = fields.Select(pair => pair.Value).ToList();
+        var rows = table.Rows.Where(row => named.Count == 0 || used.TrueForAll(one => row[one].Length == 0)).ToList();
         var unused = Enumerable
             .Range(1, table.Headers.Length)
             .Except(table.Columns.Values)
-            .Where(column => HoldsAddresses(table.Rows, column))
+            .Where(column => HoldsAddresses(rows, column))
             .Select(column => table.Headers[column - 1])
             .ToList();
         if (unused.Count == 0)
@@ -57,9 +68,6 @@ internal static class EmailFinder
         );
         ImportChoice[] choices = [new(Ignore, Translatable("Do not use these addresses"))];
         var topic = Translatable("Columns that were not recognised");
-        questions.Ask(new ImportQuestion("addresses", topic, text, table.Rows.Count, choices) { Answer = Ignore });
-
-        bool IsSettled(ImportField field, int column) =>
-            table.RecognisedColumns[field] > 0 || (column > 0 && column != table.DetectedColumns[field]);
+        questions.Ask(new ImportQuestion("addresses", topic, text, rows.Count, choices) { Answer = Ignore });
     }
 }

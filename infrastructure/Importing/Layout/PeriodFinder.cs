@@ -73,8 +73,10 @@ internal sealed class PeriodFinder
             : (start, end);
     }
 
+    public static bool NamesEnd(HeaderWords header) => header.Mentions(s_endStems) && !header.Mentions(s_otherStems);
+
     /// <summary>A field's column is not screened, so "Revoked on" must never become the last day.</summary>
-    private static bool IsCandidate(ColumnValues values) =>
+    public static bool IsCandidate(ColumnValues values) =>
         values.Kind is ValueKind.Date
         && !values.Words.Mentions(s_birthStems)
         && (values.Words.Meaning is not > RowStatus.Valid || values.Words.Mentions(["EXPIR"]));

@@ -84,7 +84,12 @@ internal sealed class StatusColumn(
     /// <summary>A letter such as "p" is only a guess, unless the header gives it a meaning.</summary>
     private bool IsPlainlyValid(CellValue value) =>
         StatusWords.Suggest(values.Header, value.Text) is RowStatus.Valid
-        && (StatusWords.ReadValue(value.Text) ?? StatusWords.ReadHeader(values.Header)) is not null;
+        && (
+            StatusWords.ReadValue(value.Text)
+            ?? ExportedStatuses.Read(value.Text)
+            ?? StatusWords.ReadHeader(values.Header)
+        )
+            is not null;
 
     private void AskAbout(CellValue value, string? defaultAnswer)
     {

@@ -72,7 +72,7 @@ public static partial class StatusWords
     /// <summary>Returns the likely meaning of a value under a header, or null if it is not known.</summary>
     public static RowStatus? Suggest(string header, string value)
     {
-        if (ReadValue(value) is { } status)
+        if ((ReadValue(value) ?? ExportedStatuses.Read(value)) is { } status)
         {
             return status;
         }

@@ -110,7 +110,10 @@ public sealed class ImportBaselines
         return row.ListValues()
             .Where(value => value.InFile != value.Current && !(row.IsTransfer && value.DescribesPerson))
             .Where(value => !(value.Key == ImportedValue.SessionKey && row.Evidence is MatchEvidence.Answer))
-            .ToLookup(value => ThreeWayComparison.FindOrigin(baseline, value.Key, value.Current, value.InFile));
+            .ToLookup(value => ThreeWayComparison.FindOrigin(baseline, value.Key, GetSavedValue(value), value.InFile));
+
+        string GetSavedValue(ImportedValue value) =>
+            value.Key == ImportedValue.EndKey && PassEndRules.ReplacesPeriod(row) ? "" : value.Current;
     }
 
     /// <summary>Returns the baselines to store after rows have been imported, where they have changed.</summary>

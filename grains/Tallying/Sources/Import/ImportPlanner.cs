@@ -69,6 +69,7 @@ public static class ImportPlanner
         SessionImportRules.WarnAboutSessions,
         ScopeImportRules.DescribeChoices,
         OutcomeRules.DescribeChanges,
+        PassEndRules.WarnIfEndDiffers,
         BalanceRules.SetOpeningBalances,
         NewTypeRules.WarnIfNoRoom,
     ];

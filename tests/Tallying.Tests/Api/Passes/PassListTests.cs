@@ -2,6 +2,8 @@ namespace Actors.Tallying.Tests.Api;
 
 public sealed class PassListTests(SharedApiFactory api)
 {
+    private static readonly object s_month = new { policy = "unlimited", validFor = new { days = 30 } };
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -86,6 +88,7 @@ public sealed class PassListTests(SharedApiFactory api)
     [Theory]
     [InlineData("csv", "en")]
     [InlineData("csv", "fr")]
+    [InlineData("csv", "de")]
     [InlineData("xlsx", "en")]
     public async Task Export_ImportedAgain_ChangesNothingAndLeavesNoQuestionOpen(string format, string language)
     {
@@ -116,6 +119,51 @@ public sealed class PassListTests(SharedApiFactory api)
         using var response = await pool.Campaign.StaffClient.PostAsync(pool.GetUri("/import"), file, Cancellation);
 
         Assert.Equal(["Ada Veld  1"], await ListAsync(pool, ""));
+    }
+
+    [Fact]
+    public async Task Export_WithOneLastDayEdited_ChangesOnlyThatPass()
+    {
+        using var pool = await Pool.OpenAsync(api, TimeProvider.System);
+        string[] season = [$"{Pool.GetTime(pool.Today):O}", $"{Pool.GetTime(pool.Today.AddDays(10)):O}"];
+        await pool.Campaign.PutAsync("/ticket-types/season", new { windows = new[] { season } });
+        await pool.Campaign.PutAsync("/ticket-types/month", s_month);
+        await ImportAsync(pool, "Name;Ticket type\nAda;month\nBo;season");
+        var export = await pool.Campaign.StaffClient.GetStringAsync(pool.GetUri("/attendance.csv"), Cancellation);
+
+        await ImportAsync(
+            pool,
+            export.Replace($"{pool.Today.AddDays(29):O}", $"{pool.Today.AddDays(50):O}", StringComparison.Ordinal)
+        );
+
+        Assert.Equal(["Ada 50", "Bo 9"], await ListAsync(pool, ""));
+        await pool.Campaign.PutAsync("/ticket-types/season", new { policy = "unlimited" });
+        Assert.Equal(["Ada 50", "Bo"], await ListAsync(pool, ""));
+    }
+
+    [Fact]
+    public async Task Import_LastDaysOfPassesWithAPeriod_AreAppliedOrExplained()
+    {
+        const string Header = "Name;Ticket type;Expiry date";
+        using var pool = await Pool.OpenAsync(api, TimeProvider.System);
+        await pool.Campaign.PutAsync("/ticket-types/month", s_month);
+        var past = $"{pool.Today.AddDays(-2):O}";
+        await ImportAsync(pool, $"{Header}\nAda;month;{past}\nBo;month;{past}\nCy;month;\nDi;month;never");
+        Assert.Equal(["Ada -2", "Bo -2", "Cy 29", "Di"], await ListAsync(pool, ""));
+
+        var result = await ImportAsync(pool, $"{Header}\nAda;month;\nBo;month;never\nCy;month;never\nDi;month;never");
+
+        Assert.Equal(["Ada -2", "Bo", "Cy", "Di"], await ListAsync(pool, ""));
+        Assert.Contains("end_kept", result, StringComparison.Ordinal);
+    }
+
+    private static async Task<string> ImportAsync(Pool pool, string list)
+    {
+        using var file = new StringContent(list);
+        using var response = await pool.Campaign.StaffClient.PostAsync(pool.GetUri("/import"), file, Cancellation);
+        var result = await response.Content.ReadAsStringAsync(Cancellation);
+        Assert.True(response.IsSuccessStatusCode, result);
+        return result;
     }
 
     /// <summary>Returns each attendee's name, the days until the last day, and the entries left.</summary>

@@ -154,12 +154,41 @@ public sealed class AttendeeCellTests
     [InlineData("Name;Added by\nAda;a@example.org\nBo;b@example.org", 0, true)]
     [InlineData("Name;Teacher\nAda;t@example.org\nBo;t@example.org\nCy;t@example.org\nDi;t@example.org", 0, true)]
     [InlineData("Name;Buyer email;Agent\nAda;a@example.org;b@example.org", 0, false)]
+    [InlineData("Name;Email;Parent email\nAda;;a@example.org\nBo;b@example.org;c@example.org", 2, true)]
+    [InlineData("Name;Email;Parent email\nAda;;\nBo;b@example.org;c@example.org", 2, false)]
     public void Addresses_UnderUnknownHeaders_AreProposedOrMentioned(string list, int column, bool isMentioned)
     {
         var table = Read(list);
 
         Assert.Equal(column, table.Columns[AttendeeFields.Email]);
         Assert.Equal(isMentioned, _event.Plan(table).Questions.Any(question => question.Id == "addresses"));
+    }
+
+    [Theory]
+    [InlineData("Name;Last day\nAda;2027-06-03", 2)]
+    [InlineData("Name;Expiry date\nAda;2027-06-03", 2)]
+    [InlineData("Name;Expires\nAda;never", 2)]
+    [InlineData("Nom;Dernier jour\nAda;2027-06-03", 2)]
+    [InlineData("Name;End date;Valid until\nAda;2027-06-03;2027-06-04", 3)]
+    [InlineData("Name;Order code;Last day\nAda;A1;2027-06-03", 3)]
+    [InlineData("Name;Order code;Expires\nAda;A1;2027-06-03", 0)]
+    [InlineData("Name;Ablauf\nAda;Vortrag", 0)]
+    public void LastDay_UnderAGeneralHeader_IsReadUnlessItMayMeanSomethingElse(string list, int column) =>
+        Assert.Equal(column, Read(list).Columns[AttendeeFields.ValidityEnd]);
+
+    [Theory]
+    [InlineData("Season pass", "Subscription ends", "open")]
+    [InlineData("Season pass", "Joined", "ignore")]
+    [InlineData("Season pass", "Date of birth", null)]
+    [InlineData("Season pass", "Expires", null)]
+    [InlineData("Crew", "Subscription ends", null)]
+    public void UnusedDates_InAFileOfPasses_AreMentioned(string type, string header, string? answer)
+    {
+        var plan = Plan($"Name;Ticket type;{header}\nAda;{type};2027-06-03");
+
+        var question = plan.Questions.SingleOrDefault(asked => asked.Id == "unused-dates");
+
+        Assert.Equal(answer, question is null ? null : question.Answer ?? "open");
     }
 
     [Fact]

@@ -319,13 +319,14 @@ public sealed class ImportCorrectionTests
     [Theory]
     [InlineData("Last day;Entries left")]
     [InlineData("Dernier jour;Entrées restantes")]
-    public void Import_OwnExportWithTheColumnsOfPasses_IgnoresThem(string headers)
+    public void Import_OwnExportWithTheColumnsOfPasses_ChangesTheLastDayButNotTheBalance(string headers)
     {
         Import("Name;Valid until|Ada Veld;2090-06-01");
 
         var plan = Import($"Name;uuid;{headers}|Ada Veld;{Ticket.Id};2091-01-31;4");
 
-        Assert.Equal("Unchanged", Describe(plan));
+        Assert.Equal("Updated balance_kept", Describe(plan));
+        Assert.Equal(2091, Ticket.ValidityEnd?.Year);
     }
 
     private static string Describe(ImportPlan plan)

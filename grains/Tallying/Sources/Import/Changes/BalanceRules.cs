@@ -20,6 +20,15 @@ internal static class BalanceRules
         Translatable("This card already exists, so it keeps the balance that it has here.")
     );
 
+    /// <summary>An export lists every balance, and the plan cannot tell which of them were edited.</summary>
+    private static readonly ImportProblem s_keptInExport = new(
+        s_kept.Code,
+        Translatable("Cards keep the balance that they have here. To change one, top it up or deduct entries.")
+    )
+    {
+        IsAboutFile = true,
+    };
+
     public static IEnumerable<PlannedRow> SetOpeningBalances(PlanDraft draft) =>
         draft.Table.Columns[AttendeeFields.EntriesLeft] == 0
             ? []
@@ -30,14 +39,14 @@ internal static class BalanceRules
     private static PlannedRow SetBalance(PlannedRow row, ImportTable table, EntryRules rules)
     {
         var cell = table.GetCell(row.Result.Source, AttendeeFields.EntriesLeft);
-        if (cell.Length == 0 || IsSeasonPass(row.Type) || row.Incoming.ExportedTicket is not null)
+        if (cell.Length == 0 || IsSeasonPass(row.Type))
         {
             return row;
         }
 
         if (row.Ticket is not null)
         {
-            return row.Warn(s_kept);
+            return row.Warn(row.Incoming.ExportedTicket is null ? s_kept : s_keptInExport);
         }
 
         var main = rules.GetZone(Zone.MainId);
@@ -57,7 +66,7 @@ internal static class BalanceRules
         return policy == EntryPolicy.Once && left == 1 ? row : row.Refuse(s_notCounted);
     }
 
-    private static bool IsSeasonPass(TicketType? type) =>
+    public static bool IsSeasonPass(TicketType? type) =>
         type is not null
         && PassPreset.SuggestAllowance(type).Policy
             is EntryPolicy.Unlimited

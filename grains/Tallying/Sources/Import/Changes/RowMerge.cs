@@ -23,9 +23,7 @@ internal sealed class RowMerge(PlannedRow row)
         && row is { IsTransfer: false, Ticket: { Booking.Reference: "" } known }
         && known.Booking == CreateOwnBooking(CurrentName, known.Email);
 
-    /// <summary>For a pass, an empty end stands for the period of its type, and not for "no end".</summary>
-    private bool KeepsPeriod =>
-        _incoming.ValidityEnd is null && row.Type is { ValidFor: not null } && row.Type.Id == row.Ticket?.Type;
+    private bool KeepsEnd => (_incoming.RepeatsEnd && row.Ticket is not null) || PassEndRules.LeavesEndToPeriod(row);
 
     /// <summary>A session sets the validity, so the file's dates do not apply.</summary>
     private bool HasSession => (row.SessionId ?? row.Ticket?.SessionId) is not null;
@@ -114,7 +112,7 @@ internal sealed class RowMerge(PlannedRow row)
             );
         }
 
-        if (_context.Table.Columns[AttendeeFields.ValidityEnd] > 0 && !KeepsPeriod)
+        if (_context.Table.Columns[AttendeeFields.ValidityEnd] > 0 && !KeepsEnd)
         {
             var label = AttendeeFields.ValidityEnd.Label;
             yield return new(ImportedValue.EndKey, label, $"{_incoming.ValidityEnd:u}", $"{known?.ValidityEnd:u}");
@@ -140,7 +138,7 @@ internal sealed class RowMerge(PlannedRow row)
         }
 
         var takesStart = !HasSession && Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey);
-        var takesEnd = !HasSession && Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod;
+        var takesEnd = !HasSession && Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsEnd;
         var cleared = ListClearedKeys();
         return new(
             Type: cleared.Contains(ImportedValue.TypeKey) ? "" : MergeType(),
@@ -152,6 +150,7 @@ internal sealed class RowMerge(PlannedRow row)
                 takesStart ? _incoming.ValidityStart : known?.ValidityStart,
                 takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
             ),
+            Pass: HasSession ? null : PassEndRules.FindEndlessPass(row),
             Expected: row.Ticket?.GetContent(),
             SessionId: row.JoinsSession ? row.SessionId : null,
             Scope: row.SetsScope ? row.Scope : null

@@ -221,6 +221,8 @@ public static class AttendeeFields
         IsDate: true
     )
     {
+        ExportHeader = Translatable("Last day"),
+        HeaderRules = [LastDayHeaders.Contains],
         IsEnd = true,
         CanBeEmptied = true,
     };

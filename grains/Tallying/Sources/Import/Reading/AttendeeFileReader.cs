@@ -9,7 +9,7 @@ public static class AttendeeFileReader
     /// <exception cref="TooManyTicketsException">The quantities add up to too many tickets.</exception>
     public static IncomingFile Read(ImportTable table, EventTickets known)
     {
-        var exported = new ExportedTickets(table, known.Tickets);
+        var exported = new ExportedTickets(table, known.Tickets, known.Rules.GetCurrent());
         table = table with { IsOwnExport = table.Rows.Any(row => exported.Find(row) is not null) };
         var barcodeColumn = table.Columns[AttendeeFields.Barcode];
         var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known);
@@ -28,9 +28,23 @@ public static class AttendeeFileReader
         var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);
         rows = new SessionColumns(context, known, questions).Assign(rows);
         var tickets = new QuantityColumn(table, known.Secret).Expand(rows, questions);
+        if (!table.IsOwnExport && ListsPasses(table, tickets, known.Rules.GetCurrent()))
+        {
+            UnusedDates.Mention(table, questions, AttendeeFields.ValidityEnd);
+        }
+
         var statesValidity = screening.HasStatuses || table.Columns[AttendeeFields.Quantity] > 0;
         return new(context with { StatesValidity = statesValidity }, names, tickets, questions.Questions);
     }
+
+    /// <summary>Members are often imported before their types are made passes, so a type's name counts too.</summary>
+    private static bool ListsPasses(ImportTable table, IEnumerable<IncomingTicket> rows, EntryRules rules) =>
+        table.Columns[AttendeeFields.EntriesLeft] > 0
+        || rows.Select(row => row.Type)
+            .DistinctBy(type => type?.Id, StringComparer.Ordinal)
+            .Any(type =>
+                type is null ? PassExpiry.HasPasses(rules) : PassExpiry.IsPass(type) || BalanceRules.IsSeasonPass(type)
+            );
 
     private static IEnumerable<string> ListTypeLabels(
         ImportTable table,

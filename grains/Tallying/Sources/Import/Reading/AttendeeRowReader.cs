@@ -82,6 +82,8 @@ internal sealed class AttendeeRowReader(
             Metadata = metadata,
             ValidityStart = start,
             ValidityEnd = end,
+            IsEndless = CellFormats.IsEndless(row[_table.Columns[AttendeeFields.ValidityEnd]]),
+            RepeatsEnd = exported.RepeatsEnd(_table, row),
             Type = types.Match(typeLabel),
             ExportedTicket = exported.Find(row),
             Booking = booking,
@@ -90,7 +92,9 @@ internal sealed class AttendeeRowReader(
             HasOmittedCell = cells.HasOmitted,
             CellWarnings = [.. ListWarnings(row, emailCell, email, metadata)],
         };
-        return ticket.TakesPart ? RefuseIfInvalid(ticket, barcode, startProblem ?? endProblem) : LeaveOut(ticket);
+        return ticket.TakesPart
+            ? RefuseIfInvalid(ticket, barcode, startProblem ?? (ticket.RepeatsEnd ? null : endProblem))
+            : LeaveOut(ticket);
     }
 
     private static (int Column, string Key)[] ListExtraColumns(ImportTable table)

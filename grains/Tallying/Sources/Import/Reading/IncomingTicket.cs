@@ -31,6 +31,12 @@ public sealed record IncomingTicket
 
     public DateTimeOffset? ValidityEnd { get; init; }
 
+    /// <summary>Whether the row says that there is no end. An empty cell leaves that to the ticket's type.</summary>
+    public bool IsEndless { get; init; }
+
+    /// <summary>Whether the row has the end as the campaign's own export wrote it.</summary>
+    public bool RepeatsEnd { get; init; }
+
     /// <summary>The row's ticket type, or null if it states none.</summary>
     public TicketType? Type { get; init; }
 
