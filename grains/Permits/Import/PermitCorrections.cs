@@ -37,7 +37,7 @@ internal static class PermitCorrections
             );
             var text = rows is [var only]
                 ? only.Text
-                : Translatable("Are these rows permits that are already in the list?");
+                : Translatable("Do these rows belong to permits that are already in the list?");
             var answers = questions.AskForEach(CreateQuestion(asked, text), rows);
             foreach (var (candidate, answer) in asked.Zip(answers).Where(pair => pair.Second is Correct or Transfer))
             {

@@ -289,5 +289,5 @@ internal static class PermitTermRows
     private static string Describe(List<PermitTerm> terms) => string.Join(", ", terms.Select(Describe));
 
     public static string Describe(PermitTerm term) =>
-        $"{term.Starts:O} – {PermitTerm.HideNoEnd(term.Ends):O}".TrimEnd();
+        PermitTerm.HideNoEnd(term.Ends) is { } ends ? $"{term.Starts:O} – {ends:O}" : $"{term.Starts:O} – …";
 }
