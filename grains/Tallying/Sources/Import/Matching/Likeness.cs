@@ -46,13 +46,7 @@ internal static class Likeness
 
     /// <summary>Returns whether only one of the ticket number, the barcode and the booking reference differs.</summary>
     public static bool HasOneOtherIdentifier(PlannedRow row) =>
-        (HasOtherTicketNumber(row), HasOtherBarcode(row), HasOtherBooking(row))
-            is
-                (true, false, false)
-                or
-                (false, true, false)
-                or
-                (false, false, true);
+        new[] { HasOtherTicketNumber(row), HasOtherBarcode(row), HasOtherBooking(row) }.Count(differs => differs) == 1;
 
     /// <summary>Returns whether the ticket numbers differ only in a prefix or punctuation, like 17 and T-17.</summary>
     public static bool HasSameNumberReformatted(PlannedRow row)
