@@ -17,6 +17,9 @@ internal static class PermitTermRows
     /// <summary>A term of at most a month that ends on the day before another may have the wrong month.</summary>
     private const int MaxDaysOfShortTerm = 31;
 
+    /// <summary>Dates from longer before probably come from an old list, which must not replace a current term.</summary>
+    private const int MaxMonthsMovedBack = 2;
+
     private static readonly ImportChoice s_correct = new(
         Correct,
         Translatable("A correction: replace the stored term")
@@ -210,7 +213,8 @@ internal static class PermitTermRows
     {
         if (!term.Overlaps(stored))
         {
-            return term.Ends.AddDays(1) < stored.Starts || CountCommonDays(term, term) <= MaxDaysOfShortTerm;
+            return term.Starts.AddMonths(MaxMonthsMovedBack) >= stored.Starts
+                && (term.Ends.AddDays(1) < stored.Starts || CountCommonDays(term, term) <= MaxDaysOfShortTerm);
         }
 
         var common = CountCommonDays(term, stored);

@@ -95,6 +95,7 @@ public sealed class PermitMatchingTests
     [InlineData("2026-01-01;2026-12-31", "term-added", "renew", $"2026-01-01;2026-12-31|{Year}")]
     [InlineData("2026-12-05;2026-12-12", "term-earlier", "correct", "2026-12-05;2026-12-12")]
     [InlineData("2026-12-01;2026-12-31", "term-earlier", "correct", "2026-12-01;2026-12-31")]
+    [InlineData("2026-06-01;2026-08-31", "term-added", "renew", $"2026-06-01;2026-08-31|{Year}")]
     [InlineData("2027-01-01;never", "term-resized", "correct", "2027-01-01;9999-01-01")]
     [InlineData("2028-01-01;2028-12-31", null, null, $"{Year}|2028-01-01;2028-12-31")]
     public void Plan_NewDates_SuggestsACorrectionOrARenewal(string dates, string? id, string? suggestion, string terms)
