@@ -43,7 +43,7 @@ internal static class EmailFinder
         }
 
         var named = fields.Where(pair => table.RecognisedColumns[pair.Key] > 0).Select(pair => pair.Value).ToList();
-        if (named.Count > 0 && (table.IsOwnExport || named.TrueForAll(column => column == 0)))
+        if (named.Count > 0 && (table.IsOwnExport || named.Contains(0)))
         {
             return;
         }

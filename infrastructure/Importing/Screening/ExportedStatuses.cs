@@ -4,6 +4,8 @@ namespace Actors.Importing;
 /// <remarks>They count only as values, because "Anwesend" also heads a column about attendance.</remarks>
 internal static class ExportedStatuses
 {
+    private const string Context = "attendee status";
+
     private static readonly (string English, RowStatus Status)[] s_statuses =
     [
         ("Expected", RowStatus.Valid),
@@ -18,7 +20,7 @@ internal static class ExportedStatuses
     {
         foreach (var (english, status) in s_statuses)
         {
-            if (Languages.All.Any(language => language.P("attendee status", english) == value))
+            if (Languages.All.Any(language => language.P(Context, english) == value))
             {
                 return status;
             }

@@ -129,7 +129,10 @@ public sealed class PassListTests(SharedApiFactory api)
         await pool.Campaign.PutAsync("/ticket-types/season", new { windows = new[] { season } });
         await pool.Campaign.PutAsync("/ticket-types/month", s_month);
         await ImportAsync(pool, "Name;Ticket type\nAda;month\nBo;season");
-        var export = await pool.Campaign.StaffClient.GetStringAsync(pool.GetUri("/attendance.csv"), Cancellation);
+        var export = await pool.Campaign.StaffClient.GetStringAsync(
+            pool.GetUri("/attendance.csv?status=all"),
+            Cancellation
+        );
 
         await ImportAsync(
             pool,
