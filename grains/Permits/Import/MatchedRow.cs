@@ -68,6 +68,6 @@ internal enum DifferenceOrigin
     /// <summary>No import is known to have set the value, and the file has another.</summary>
     Unknown,
 
-    /// <summary>No import is known to have set the value, and the file has none.</summary>
+    /// <summary>The cell is empty, but the stored value may have been entered by staff.</summary>
     UnknownAndEmpty,
 }

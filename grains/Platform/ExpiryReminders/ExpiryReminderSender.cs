@@ -38,7 +38,7 @@ public sealed class ExpiryReminderSender(
         }
     }
 
-    /// <summary>Writes a waiting reminder again from its record, or recalls it if it no longer applies.</summary>
+    /// <summary>Returns a queued reminder with its record's current values, or null if it must not be sent.</summary>
     public async Task<OutgoingMail?> ReviewAsync(
         WaitingMail waiting,
         DateOnly today,

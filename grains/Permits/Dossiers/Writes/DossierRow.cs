@@ -92,7 +92,7 @@ internal static class DossierRow
             Ends = term.Ends.DayNumber,
         });
 
-    /// <summary>Returns the row for <see cref="ExpiryReminderTable.Plan"/>.</summary>
+    /// <summary>Returns the values with which <see cref="ExpiryReminderTable.Plan"/> schedules the reminder.</summary>
     public static object CreateReminder(StoredDossier stored) =>
         new
         {

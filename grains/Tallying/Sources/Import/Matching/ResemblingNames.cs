@@ -6,7 +6,7 @@ internal sealed class ResemblingNames(IEnumerable<string> names)
     private const int MaxWords = 6;
     private const int MaxComparisons = 20;
 
-    /// <summary>A typo usually leaves this many letters as they are, at the start or at the end of its word.</summary>
+    /// <summary>Names are indexed by this many first and last letters, because a typo rarely changes both.</summary>
     private const int EdgeLength = 3;
 
     private readonly Lazy<ILookup<string, Entry>> _byKey = new(() =>
