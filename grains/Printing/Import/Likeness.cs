@@ -14,7 +14,7 @@ internal static class Likeness
         || IsGarbled(stored, listed);
 
     public static bool IsMistypedSurname(string stored, string listed) =>
-        IsOneSlipApart(NameKey.From(stored), NameKey.From(listed), MinSurnameLength);
+        Typos.DifferByAtMostOne(NameKey.From(stored), NameKey.From(listed), MinSurnameLength);
 
     /// <summary>Returns lookup keys, of which two surnames share one if they are a slip apart.</summary>
     /// <remarks>They are the hashes of the surname, whole and without each of its letters.</remarks>
@@ -26,7 +26,11 @@ internal static class Likeness
     }
 
     public static bool AreSimilarNumbers(string stored, string listed) =>
-        IsOneSlipApart(NameKey.From(stored).TrimStart('0'), NameKey.From(listed).TrimStart('0'), MinNumberLength);
+        Typos.DifferByAtMostOne(
+            NameKey.From(stored).TrimStart('0'),
+            NameKey.From(listed).TrimStart('0'),
+            MinNumberLength
+        );
 
     public static bool HasAllWords(string name, string part) =>
         !GetWords(part).Except(GetWords(name), StringComparer.Ordinal).Any();
@@ -39,25 +43,4 @@ internal static class Likeness
         stored.Length == listed.Length
         && stored.Count(char.IsAsciiLetter) * 2 >= stored.Length
         && stored.Zip(listed).All(pair => pair.First == pair.Second || !char.IsAscii(pair.First));
-
-    /// <summary>Returns whether at most one character was changed, added, dropped or swapped with the next.</summary>
-    private static bool IsOneSlipApart(string one, string other, int minLength)
-    {
-        if (Math.Max(one.Length, other.Length) < minLength)
-        {
-            return false;
-        }
-
-        var start = one.AsSpan().CommonPrefixLength(other);
-        var first = one.AsSpan(start);
-        var second = other.AsSpan(start);
-        while (!first.IsEmpty && !second.IsEmpty && first[^1] == second[^1])
-        {
-            first = first[..^1];
-            second = second[..^1];
-        }
-
-        var isSwap = first.Length == 2 && second.Length == 2 && first[0] == second[1] && first[1] == second[0];
-        return isSwap || (first.Length <= 1 && second.Length <= 1);
-    }
 }

@@ -1,8 +1,8 @@
 namespace Actors.Importing;
 
 /// <summary>
-/// Undoes a spreadsheet's formatting, such as 204511.0 for 204511 or 46541 for a date. It decides for a whole column, and
-/// asks the user when the cells are ambiguous. Every import begins with it.
+/// Undoes a spreadsheet's formatting, such as 204511.0 for 204511 or 46541 for a date. It decides for a whole column,
+/// and asks the user when the cells are ambiguous. Every import begins with it.
 /// </summary>
 /// <param name="listStored">Returns the identifiers that stored records have for a field.</param>
 public sealed class CellFormats(

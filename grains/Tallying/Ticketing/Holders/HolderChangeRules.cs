@@ -109,25 +109,8 @@ public static class HolderChangeRules
         Array.Exists(name, other => word == other || DifferByOneTypo(word, other));
 
     /// <summary>Returns whether one letter was added, removed, changed or swapped with its neighbour.</summary>
-    public static bool DifferByOneTypo(string one, string other)
-    {
-        if (Math.Max(one.Length, other.Length) < MinLengthWithTypo)
-        {
-            return false;
-        }
-
-        var start = one.AsSpan().CommonPrefixLength(other);
-        var oneRest = one.AsSpan(start);
-        var otherRest = other.AsSpan(start);
-        while (oneRest is [.., var last] && otherRest.EndsWith(last))
-        {
-            oneRest = oneRest[..^1];
-            otherRest = otherRest[..^1];
-        }
-
-        var isSwap = oneRest is [var first, var second] && otherRest.SequenceEqual([second, first]);
-        return isSwap || (oneRest.Length <= 1 && otherRest.Length <= 1);
-    }
+    public static bool DifferByOneTypo(string one, string other) =>
+        Typos.DifferByAtMostOne(one, other, MinLengthWithTypo);
 
     /// <summary>Such given names, like Louis and Louise, often belong to relatives who share an address.</summary>
     private static bool DifferOnlyInLastVowel(string one, string other)
