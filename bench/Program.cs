@@ -9,10 +9,17 @@ using Actors.Bench.Rehearsal;
 using Actors.Bench.SignUps;
 using Actors.Bench.Storage;
 using Actors.Bench.Tallying;
+using Actors.Bench.Width;
 
 // dotnet run -c Release --project bench -- <scenario> [arguments]
 Scenario[] scenarios =
 [
+    new(
+        "width",
+        "every feature through each interface, at a usual size and at ten times that, in 512 MB; exits with 1 if a "
+            + "step fails (arguments: names of workloads; usual, for only that size)",
+        WidthBenchmark.RunAsync
+    ),
     new(
         "tally-http",
         "scans per second and CPU time per scan over HTTP, for first and repeated scans (arguments: rounds; "

@@ -6,8 +6,8 @@ using System.Threading.Channels;
 namespace Actors.Bench.SignUps;
 
 /// <summary>
-/// An SMTP server for one sender, which accepts everything at once. The tests' server delays each connection and parses
-/// each email, so it would set the pace of a rush.
+/// An SMTP server that accepts everything. The tests' server delays each connection and parses each email, so it would
+/// set the pace of a rush.
 /// </summary>
 internal sealed class MailSink : IDisposable
 {
@@ -17,11 +17,19 @@ internal sealed class MailSink : IDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ConcurrentDictionary<string, Channel<string>> _mailboxes = new(StringComparer.Ordinal);
 
+    private int _connections;
+
     public MailSink()
     {
         _listener.Start();
         ListenAsync().Ignore();
     }
+
+    /// <summary>How long each reply takes, as on the way to a provider.</summary>
+    public TimeSpan ReplyDelay { get; set; }
+
+    /// <summary>The number of connections that were opened so far.</summary>
+    public int Connections => _connections;
 
     /// <summary>The arguments that make an API process send its emails here.</summary>
     public string[] Settings =>
@@ -56,17 +64,19 @@ internal sealed class MailSink : IDisposable
     {
         while (true)
         {
-            using var client = await _listener.AcceptTcpClientAsync();
-            client.NoDelay = true;
-            await ServeAsync(client.GetStream());
+            var client = await _listener.AcceptTcpClientAsync();
+            Interlocked.Increment(ref _connections);
+            ServeAsync(client).Ignore();
         }
     }
 
-    private async Task ServeAsync(Stream stream)
+    private async Task ServeAsync(TcpClient client)
     {
-        using var reader = new StreamReader(stream);
-        await using var writer = new StreamWriter(stream) { AutoFlush = true, NewLine = "\r\n" };
-        await writer.WriteLineAsync("220 Ready");
+        using var connection = client;
+        connection.NoDelay = true;
+        using var reader = new StreamReader(connection.GetStream());
+        await using var writer = new StreamWriter(connection.GetStream()) { AutoFlush = true, NewLine = "\r\n" };
+        await ReplyAsync(writer, "220 Ready");
         var recipient = "";
         while (await reader.ReadLineAsync() is { } command)
         {
@@ -76,11 +86,17 @@ internal sealed class MailSink : IDisposable
             }
             else if (command == "DATA")
             {
-                await writer.WriteLineAsync("354 Continue");
+                await ReplyAsync(writer, "354 Continue");
                 await GetMailbox(recipient).Writer.WriteAsync(await ReadContentAsync(reader));
             }
 
-            await writer.WriteLineAsync(command == "QUIT" ? "221 Bye" : "250 OK");
+            await ReplyAsync(writer, command == "QUIT" ? "221 Bye" : "250 OK");
         }
+    }
+
+    private async Task ReplyAsync(StreamWriter writer, string reply)
+    {
+        await Task.Delay(ReplyDelay, TimeProvider.System);
+        await writer.WriteLineAsync(reply);
     }
 }

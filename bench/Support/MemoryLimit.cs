@@ -53,7 +53,7 @@ internal sealed class MemoryLimit : IDisposable
 
         try
         {
-            var group = Directory.CreateDirectory(Path.Combine(parent, $"actors-bench-{Environment.ProcessId}"));
+            var group = Directory.CreateDirectory(Path.Combine(parent, $"actors-bench-{Guid.NewGuid():N}"));
             File.WriteAllText(
                 Path.Combine(group.FullName, "memory.limit_in_bytes"),
                 bytes.ToString(CultureInfo.InvariantCulture)

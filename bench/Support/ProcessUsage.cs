@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Actors.Bench.Support;
 
 /// <summary>The resources that a process has used so far.</summary>
@@ -8,15 +10,30 @@ namespace Actors.Bench.Support;
 /// </param>
 internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long BytesRead)
 {
-    public static ProcessUsage Read(int id)
-    {
-        using var process = Process.GetProcessById(id);
-        return new(process.TotalProcessorTime, ReadIoCounter(id, "write_bytes:"), ReadIoCounter(id, "rchar:"));
-    }
+    public static ProcessUsage Read(int id) =>
+        new(ReadCpuTime(id), ReadIoCounter(id, "write_bytes:"), ReadIoCounter(id, "rchar:"));
 
     /// <summary>Returns the usage since an earlier reading.</summary>
     public ProcessUsage Since(ProcessUsage earlier) =>
         new(CpuTime - earlier.CpuTime, BytesWritten - earlier.BytesWritten, BytesRead - earlier.BytesRead);
+
+    /// <summary>On Linux, <see cref="Process.TotalProcessorTime"/> counts in steps of 10 ms, and this clock in nanoseconds.</summary>
+    private static TimeSpan ReadCpuTime(int id)
+    {
+        if (OperatingSystem.IsLinux() && GetCpuClock(id, out var clock) == 0 && GetClockTime(clock, out var time) == 0)
+        {
+            return TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromTicks(time.Nanoseconds / TimeSpan.NanosecondsPerTick);
+        }
+
+        using var process = Process.GetProcessById(id);
+        return process.TotalProcessorTime;
+    }
+
+    [DllImport("libc", EntryPoint = "clock_getcpuclockid")]
+    private static extern int GetCpuClock(int processId, out int clock);
+
+    [DllImport("libc", EntryPoint = "clock_gettime")]
+    private static extern int GetClockTime(int clock, out TimeSpec time);
 
     private static long ReadIoCounter(int id, string label)
     {
@@ -26,4 +43,6 @@ internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long By
             : null;
         return line is null ? 0 : long.Parse(line.AsSpan(label.Length), CultureInfo.InvariantCulture);
     }
+
+    private readonly record struct TimeSpec(long Seconds, long Nanoseconds);
 }
