@@ -54,23 +54,6 @@ Scenario[] scenarios =
         OpenConsoles.RunAsync
     ),
     new(
-        "attendees",
-        "the first page of the attendee list after an import, each sort order, and the time and bytes read of the "
-            + "export (arguments: numbers of tickets, default 50000 200000; postgres)",
-        AttendeeLists.RunAsync
-    ),
-    new(
-        "import",
-        "CPU time and bytes written for an import, also for ACTORS_BASELINE if it is set (arguments: number of rows, "
-            + "default 100000; any of file, barcodes, batch and scans)",
-        ImportCost.RunAsync
-    ),
-    new(
-        "sign-up-rush",
-        "CPU time per sign-up in a rush, also for ACTORS_BASELINE (arguments: numbers of people, default 2000 5000)",
-        SignUpRush.RunAsync
-    ),
-    new(
         "sessions",
         "CPU time of each read of an event, with and without past sessions, also for ACTORS_BASELINE (arguments: "
             + "number of past tickets, default 50000; words that select reads)",
@@ -89,9 +72,6 @@ Scenario[] scenarios =
         "upgrades",
         "time and memory of the first start on each release's data (arguments: tickets, formats)",
         Upgrades.RunAsync
-    ),
-    new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ =>
-        TicketPageCost.RunAsync()
     ),
     new(
         "deletion",

@@ -31,11 +31,13 @@ internal sealed class MailSink : IDisposable
     /// <summary>The number of connections that were opened so far.</summary>
     public int Connections => _connections;
 
+    public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
+
     /// <summary>The arguments that make an API process send its emails here.</summary>
     public string[] Settings =>
         [
             "--Mail:Host=127.0.0.1",
-            $"--Mail:Port={((IPEndPoint)_listener.LocalEndpoint).Port}",
+            $"--Mail:Port={Port}",
             "--Mail:Security=none",
             "--Mail:From=library@example.org",
         ];

@@ -1,21 +1,11 @@
-using System.Collections.Concurrent;
-using System.Text.RegularExpressions;
-
 namespace Actors.Bench.SignUps;
 
 /// <summary>An API process on SQLite with a mail server, and the people who sign up there.</summary>
-internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsyncDisposable
+internal sealed class SignUpSite(ApiProcess api, MailSink mail) : IAsyncDisposable
 {
-    private const int SimultaneousVisitors = 100;
-
-    private int _visitors;
-
     public ApiProcess Api => api;
 
     public HttpClient Staff { get; } = api.CreateClient();
-
-    [GeneratedRegex(@"/events/[\w-]+/sign-ups/[\w-]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex LinkPattern { get; }
 
     /// <param name="publishFolder">The published programs to run, or null for the default ones.</param>
     public static async Task<SignUpSite> StartAsync(string? publishFolder = null)
@@ -69,16 +59,7 @@ internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsync
         return succeeded ? time : null;
     }
 
-    /// <summary>Signs up new people, and waits for each one's ticket or notice of the waiting list.</summary>
-    public async Task SignUpAsync(string slug, int people, Guid? session = null)
-    {
-        var answers = new ConcurrentBag<Task>();
-        var options = new ParallelOptions { MaxDegreeOfParallelism = SimultaneousVisitors };
-        await Parallel.ForAsync(0, people, options, async (_, cancellationToken) =>
-            answers.Add(mail.ReceiveAsync(await VisitAsync(slug, session, cancellationToken)))
-        );
-        await Task.WhenAll(answers);
-    }
+    public Task SignUpAsync(string slug, int people, Guid session) => Visitors.SignUpAsync(api, mail, slug, people, session);
 
     public async ValueTask DisposeAsync()
     {
@@ -94,37 +75,5 @@ internal sealed partial class SignUpSite(ApiProcess api, MailSink mail) : IAsync
         {
             File.Copy(file, Path.Combine(target, Path.GetFileName(file)));
         }
-    }
-
-    private static async Task OpenAndPostAsync(
-        HttpClient browser,
-        string path,
-        Dictionary<string, string> fields,
-        CancellationToken cancellationToken
-    )
-    {
-        var url = new Uri(path, UriKind.Relative);
-        await browser.GetByteArrayAsync(url, cancellationToken);
-        using var form = new FormUrlEncodedContent(fields);
-        using var response = await browser.PostAsync(url, form, cancellationToken);
-        response.EnsureSuccessStatusCode();
-    }
-
-    /// <summary>Sends the form from a network of its own, confirms it, and returns the email address.</summary>
-    private async Task<string> VisitAsync(string slug, Guid? session, CancellationToken cancellationToken)
-    {
-        var number = Interlocked.Increment(ref _visitors);
-        var address = $"visitor{number}@example.org";
-        using var browser = api.CreateClientFrom($"127.1.{number / 250}.{(number % 250) + 1}");
-        var fields = new Dictionary<string, string> { ["name"] = $"Visitor {number}", ["email"] = address };
-        if (session is not null)
-        {
-            fields["session"] = $"{session}";
-        }
-
-        await OpenAndPostAsync(browser, $"/events/{slug}", fields, cancellationToken);
-        var link = LinkPattern.Matches(await mail.ReceiveAsync(address))[0].Value;
-        await OpenAndPostAsync(browser, link, [], cancellationToken);
-        return address;
     }
 }
