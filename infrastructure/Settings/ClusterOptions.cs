@@ -59,10 +59,10 @@ public sealed class ClusterOptions : ISettings
 
     /// <summary>
     /// How long a silo may be frozen, cut off from the other silos, or the only one without the database, before the
-    /// others take over its work. Default: 00:00:10.
+    /// others take over its work. Default: 00:00:04.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:02", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
-    public TimeSpan FailureTimeout { get; set; } = TimeSpan.FromSeconds(10);
+    public TimeSpan FailureTimeout { get; set; } = TimeSpan.FromSeconds(4);
 
     public IEnumerable<string> Validate()
     {

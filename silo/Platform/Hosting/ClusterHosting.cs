@@ -331,7 +331,7 @@ public static partial class ClusterHosting
         var maxProbeTimeout = options.FailureTimeout / MissedProbesLimit;
 
         // On an overloaded machine, the TLS handshake of a new process takes seconds.
-        services.Configure<ConnectionOptions>(connection => connection.OpenConnectionTimeout = maxProbeTimeout);
+        services.Configure<ConnectionOptions>(connection => connection.OpenConnectionTimeout = options.FailureTimeout);
         services.Configure<ClusterMembershipOptions>(membership =>
         {
             membership.ProbeTimeout = options.ProbeInterval;

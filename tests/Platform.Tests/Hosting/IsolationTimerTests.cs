@@ -11,8 +11,9 @@ public sealed class IsolationTimerTests
     [InlineData("ciiii", true)]
     [InlineData("ciii", false)]
     [InlineData("cooooooooo", false)]
-    [InlineData("cooooooooiiic", false)]
-    [InlineData("cooooooooiiii", true)]
+    [InlineData("cooooooooiiiiiiiiiic", false)]
+    [InlineData("cooooooooiiiiiiiiiii", true)]
+    [InlineData("coociiii", true)]
     [InlineData("iiiciii", false)]
     [InlineData("iiioiii", false)]
     public void Record_StopsASiloOnlyAfterItAloneLackedTheDatabase(string checks, bool stops)
