@@ -59,6 +59,16 @@ public abstract class Tables(StorageHealth health)
             columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)])
         );
 
+    /// <summary>Returns the action of an upsert that leaves an unchanged row alone, and so writes no page.</summary>
+    /// <param name="columns">The columns to update, with their types, such as <c>name text, id bigint</c>.</param>
+    public static string UpdateIfChangedSql(string table, string columns)
+    {
+        var names = GetColumnNames(columns).Split(", ");
+        var assignments = names.Select(name => $"{name} = excluded.{name}");
+        var differences = names.Select(name => $"{table}.{name} IS DISTINCT FROM excluded.{name}");
+        return $"DO UPDATE SET {string.Join(", ", assignments)} WHERE {string.Join(" OR ", differences)}";
+    }
+
     /// <summary>
     /// Calls <paramref name="delete"/> with a batch size of <paramref name="limit"/> until no rows are left. Small
     /// batches avoid blocking other writes for long.

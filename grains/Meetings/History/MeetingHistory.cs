@@ -39,21 +39,16 @@ public sealed class MeetingHistory(Tables tables, HistoryReader reader, TimeProv
     internal async Task<List<HistoryEntry>> ListAsync(Guid meeting, int? link, CancellationToken cancellationToken) =>
         [.. (await reader.ListAsync(GetRecord(meeting), cancellationToken)).Where(entry => entry.Part == link)];
 
-    /// <summary>Stores the pending entries, and returns the state without them.</summary>
-    internal async Task<MeetingState> FlushAsync(Guid meeting, MeetingState state)
+    /// <summary>Returns the statements that store the pending entries.</summary>
+    internal static IEnumerable<SqlStatement> SavePending(Guid meeting, MeetingState state)
     {
-        if (state.PendingHistory is not { } pending)
-        {
-            return state;
-        }
-
+        var pending = state.PendingHistory ?? [];
         var record = GetRecord(meeting);
         var additions = pending.Select(entry => HistoryStatements.Add(record, entry));
         var limits = pending
             .Where(entry => entry.Actor.Kind is ActorKind.Guest)
             .Select(entry => HistoryStatements.KeepLatest(record, entry.Part!.Value, entry.Kind, MaxAnswersPerGuest));
-        await tables.WriteAsync(additions.Concat(limits), CancellationToken.None);
-        return state with { PendingHistory = null };
+        return additions.Concat(limits);
     }
 
     /// <summary>Deletes the entries about a participant, and the reasons, which can be about anyone.</summary>
@@ -66,8 +61,7 @@ public sealed class MeetingHistory(Tables tables, HistoryReader reader, TimeProv
             CancellationToken.None
         );
 
-    internal async Task DeleteAsync(Guid meeting) =>
-        await tables.WriteAsync([HistoryStatements.Delete(GetRecord(meeting))], CancellationToken.None);
+    internal static SqlStatement Delete(Guid meeting) => HistoryStatements.Delete(GetRecord(meeting));
 
     private static string GetRecord(Guid meeting) => $"meeting:{meeting:D}";
 }

@@ -25,7 +25,8 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
         WHERE invitation.meeting = meeting.id AND invitation.has_failed AND invitation.is_listed
         """;
 
-    private const string HostColumns = "link integer, host_key text, name text, created bigint, stands_in_for text";
+    private const string HostColumns = $"link integer, {HostValueColumns}";
+    private const string HostValueColumns = "host_key text, name text, created bigint, stands_in_for text";
 
     /// <summary>Adds the people to listed meetings, and keeps their order.</summary>
     public async Task<IReadOnlyList<Appointment>> DescribeAsync(
@@ -131,9 +132,11 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Replaces the end, the people and the outcome of a meeting that is already in the list.</summary>
+    /// <summary>Replaces the people and the outcome of a meeting that is already in the list.</summary>
     internal SqlStatement Save(Guid id, AppointmentDetails details)
     {
+        const string DetailColumns = "guest_names, guest_links, declined_guests, outcome, waited_from, waited_until";
+        const string DetailValues = "@guestNames, @guestLinks, @declinedGuests, @outcome, @waitedFrom, @waitedUntil";
         var rows = details.Hosts.Select(host => new
         {
             host.Link,
@@ -143,19 +146,18 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
             host.StandsInFor,
         });
         var columns = Tables.GetColumnNames(HostColumns);
+        var items = tables.JsonRowsSql("@rows", HostColumns);
         return new(
             $"""
-            UPDATE meeting SET ends = @ends, guest_names = @guestNames, guest_links = @guestLinks, outcome = @outcome,
-                waited_from = @waitedFrom, waited_until = @waitedUntil, declined_guests = @declinedGuests
-            WHERE id = @id;
-            DELETE FROM meeting_host WHERE meeting = @id;
-            INSERT INTO meeting_host (meeting, {columns})
-            SELECT @id, {columns} FROM {tables.JsonRowsSql("@rows", HostColumns)}
+            UPDATE meeting SET ({DetailColumns}) = ({DetailValues})
+            WHERE id = @id AND ({DetailColumns}) IS DISTINCT FROM ({DetailValues});
+            DELETE FROM meeting_host WHERE meeting = @id AND link NOT IN (SELECT item.link FROM {items});
+            INSERT INTO meeting_host (meeting, {columns}) SELECT @id, {columns} FROM {items} WHERE true
+            ON CONFLICT (meeting, link) {Tables.UpdateIfChangedSql("meeting_host", HostValueColumns)}
             """,
             new
             {
                 id = $"{id:D}",
-                ends = ColumnTypes.ToTicks(details.End),
                 guestNames = ColumnText.Truncate(details.GuestNames),
                 guestLinks = details.GuestLinks,
                 declinedGuests = details.DeclinedGuests,
@@ -249,7 +251,6 @@ public sealed class AppointmentStore(Tables tables, TimeProvider time)
 
 /// <summary>What a meeting's grain adds to its row in the list. <see cref="Appointment"/> describes the values.</summary>
 internal sealed record AppointmentDetails(
-    DateTimeOffset? End,
     IReadOnlyList<MeetingHost> Hosts,
     string GuestNames,
     int GuestLinks,

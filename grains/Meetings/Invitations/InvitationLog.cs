@@ -68,14 +68,9 @@ public sealed class InvitationLog(Tables tables) : IMailFailureRecorder
             )
             : SqlStatement.None;
 
-    /// <summary>Notes each link's latest email. Call it before that email is queued.</summary>
+    /// <summary>Notes each link's latest email. Run it before that email is queued.</summary>
     /// <param name="listed">The links whose holders the list of meetings shows.</param>
-    internal async Task SaveAsync(
-        Guid meeting,
-        IEnumerable<StoredLink> links,
-        IEnumerable<StoredLink> listed,
-        CancellationToken cancellationToken
-    )
+    internal SqlStatement Save(Guid meeting, IEnumerable<StoredLink> links, IEnumerable<StoredLink> listed)
     {
         var listedNumbers = listed.Select(link => link.Number).ToHashSet();
         var rows =
@@ -88,17 +83,17 @@ public sealed class InvitationLog(Tables tables) : IMailFailureRecorder
                 IsHost = link.Content.Role is MeetingRole.Agent ? 1 : 0,
                 IsListed = listedNumbers.Contains(link.Number) ? 1 : 0,
             };
-        await tables.WriteAsync(
+        return new(
             $"""
             DELETE FROM meeting_invitation
             WHERE meeting = @id AND mail_id NOT IN (SELECT item.mail_id FROM {tables.JsonRowsSql("@rows", RowColumns)});
             INSERT INTO meeting_invitation (meeting, link, mail_id, is_host, is_listed, has_failed)
             SELECT @id, item.link, item.mail_id, item.is_host = 1, item.is_listed = 1, FALSE
             FROM {tables.JsonRowsSql("@rows", RowColumns)}
-            WHERE true ON CONFLICT (meeting, link) DO UPDATE SET is_listed = excluded.is_listed
+            WHERE true
+            ON CONFLICT (meeting, link) {Tables.UpdateIfChangedSql("meeting_invitation", "is_listed boolean")}
             """,
-            new { id = $"{meeting:D}", rows = ColumnTypes.ToJson(rows) },
-            cancellationToken
+            new { id = $"{meeting:D}", rows = ColumnTypes.ToJson(rows) }
         );
     }
 

@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Meetings;
 
 /// <summary>Brings everything that follows from a meeting's stored state in line with that state.</summary>
@@ -6,8 +8,8 @@ namespace Actors.Meetings;
 /// never at the command, and must be safe to repeat. If it is due later, <see cref="GetNextDueTime"/> says when.
 /// </remarks>
 internal sealed class MeetingReconciler(
+    Tables tables,
     MeetingIndexer indexer,
-    MeetingHistory history,
     MeetingWebhooks webhooks,
     InvitationOutbox outbox,
     MeetingPushes pushes,
@@ -24,17 +26,12 @@ internal sealed class MeetingReconciler(
     {
         if (state.Meeting is null)
         {
-            await history.DeleteAsync(meetingId);
-            await indexer.RemoveRowsAsync(meetingId);
-            return await webhooks.FlushAsync(state);
+            var removal = await indexer.PrepareRemovalAsync(meetingId);
+            return await WriteWithPendingAsync(meetingId, state, removal.Append(MeetingHistory.Delete(meetingId)));
         }
 
-        state = await history.FlushAsync(meetingId, state);
         state = await outcomes.CompleteEvidenceAsync(meetingId, state);
-        await indexer.UpdateAsync(meetingId, state);
-
-        // The receiver of an event finds the meeting through the index.
-        state = await webhooks.FlushAsync(state);
+        state = await WriteWithPendingAsync(meetingId, state, await indexer.PrepareUpdateAsync(meetingId, state));
         state = await outcomes.AnnounceAsync(meetingId, state);
         state = await pushes.ReconcileAsync(meetingId, state);
         state = await outbox.QueuePendingAsync(meetingId, state);
@@ -84,4 +81,29 @@ internal sealed class MeetingReconciler(
     /// <summary>Makes the new attendees findable. Call it before storing an observation.</summary>
     public Task IndexArrivalsAsync(Guid meetingId, MeetingState before, MeetingState after) =>
         indexer.AddAttendeesAsync(meetingId, after.GetAttendance().Skip(before.GetAttendance().Length));
+
+    /// <summary>Writes the rows with the pending history and events, and returns the state without those.</summary>
+    /// <remarks>With one transaction, the receiver of an event always finds the meeting's rows up to date.</remarks>
+    private async Task<MeetingState> WriteWithPendingAsync(
+        Guid meetingId,
+        MeetingState state,
+        IEnumerable<SqlStatement> rows
+    )
+    {
+        string[] signals = state.PendingEvents is null ? [] : [WebhookOutbox.SignalName];
+        SqlStatement[] statements =
+        [
+            .. MeetingHistory.SavePending(meetingId, state),
+            .. rows,
+            webhooks.QueuePending(state),
+        ];
+        await tables.WriteAndSignalAsync(signals, statements, CancellationToken.None);
+        return state is { PendingHistory: null, PendingEvents: null }
+            ? state
+            : state with
+            {
+                PendingHistory = null,
+                PendingEvents = null,
+            };
+    }
 }

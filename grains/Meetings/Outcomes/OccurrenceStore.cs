@@ -3,8 +3,10 @@ namespace Actors.Meetings;
 /// <summary>Keeps a row for each date of a meeting that is over, and the totals in step with those rows.</summary>
 internal sealed class OccurrenceStore(Tables tables, Totals totals, TimeProvider time)
 {
-    private const string Columns =
-        "number integer, starts bigint, server text, counted_outcome integer, outcome integer, name text, "
+    private const string Columns = $"number integer, {ValueColumns}";
+
+    private const string ValueColumns =
+        "starts bigint, server text, counted_outcome integer, outcome integer, name text, "
         + "search_key text, ends bigint, guest_names text, host_names text, waited_from bigint, waited_until bigint";
 
     /// <summary>
@@ -15,6 +17,7 @@ internal sealed class OccurrenceStore(Tables tables, Totals totals, TimeProvider
     {
         var id = $"{meetingId:D}";
         var names = Tables.GetColumnNames(Columns);
+        var items = tables.JsonRowsSql("@rows", Columns);
         var rows = occurrences.Where(occurrence => occurrence.Outcome is not null).Select(ToRow);
         var facts = occurrences.Select(occurrence =>
             MeetingTotals.GetFacts(id, occurrence.Number, occurrence.Start, occurrence.Server, occurrence.Counted)
@@ -26,9 +29,9 @@ internal sealed class OccurrenceStore(Tables tables, Totals totals, TimeProvider
         [
             new(
                 $"""
-                DELETE FROM meeting_occurrence WHERE meeting = @id;
-                INSERT INTO meeting_occurrence (meeting, {names})
-                SELECT @id, {names} FROM {tables.JsonRowsSql("@rows", Columns)}
+                DELETE FROM meeting_occurrence WHERE meeting = @id AND number NOT IN (SELECT item.number FROM {items});
+                INSERT INTO meeting_occurrence (meeting, {names}) SELECT @id, {names} FROM {items} WHERE true
+                ON CONFLICT (meeting, number) {Tables.UpdateIfChangedSql("meeting_occurrence", ValueColumns)}
                 """,
                 new { id, rows = ColumnTypes.ToJson(rows) }
             ),

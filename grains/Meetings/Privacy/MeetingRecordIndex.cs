@@ -24,19 +24,14 @@ internal sealed class MeetingRecordIndex(Tables tables)
         await tables.WriteAsync(InsertSql, new { rows = ColumnTypes.ToJson(records) }, cancellationToken);
 
     /// <summary>Makes these records the only ones of a meeting.</summary>
-    public async Task ReplaceAsync(
-        Guid meeting,
-        IEnumerable<MeetingRecord> records,
-        CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
+    public SqlStatement Replace(Guid meeting, IEnumerable<MeetingRecord> records) =>
+        new(
             $"""
             DELETE FROM meeting_record
             WHERE meeting = @meeting AND id NOT IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id uuid")});
             {InsertSql}
             """,
-            new { meeting, rows = ColumnTypes.ToJson(records) },
-            cancellationToken
+            new { meeting, rows = ColumnTypes.ToJson(records) }
         );
 
     /// <summary>Returns the record with this ID, or null if the ID is malformed or unknown.</summary>

@@ -3,7 +3,6 @@ namespace Actors.Meetings;
 /// <summary>Keeps the tables through which a meeting is found in step with its grain's state.</summary>
 internal sealed class MeetingIndexer(
     Tables tables,
-    MeetingList list,
     AppointmentStore appointments,
     OccurrenceStore occurrences,
     InvitationLog invitations,
@@ -14,13 +13,17 @@ internal sealed class MeetingIndexer(
     TimeProvider time
 )
 {
-    /// <summary>Writes the meeting's row in <see cref="MeetingList"/>, its hosts, and the records of its people.</summary>
-    public async Task UpdateAsync(Guid meetingId, MeetingState state)
-    {
-        await UpdateRecordsAsync(meetingId, state);
-        await list.SaveAsync(meetingId, state.GetMeeting(), organisation.Value.Zone, CancellationToken.None);
-        await UpdateAppointmentAsync(meetingId, state);
-    }
+    /// <summary>
+    /// Returns the statements for the meeting's row in <see cref="MeetingList"/>, its hosts, and the records of its
+    /// people. They write only the rows that differ from the state.
+    /// </summary>
+    public async Task<IEnumerable<SqlStatement>> PrepareUpdateAsync(Guid meetingId, MeetingState state) =>
+        [
+            ReplaceRecords(meetingId, state),
+            MeetingList.Save(meetingId, state.GetMeeting(), organisation.Value.Zone),
+            .. await PrepareAppointmentAsync(meetingId, state),
+            .. await PrepareOccurrencesAsync(meetingId, state),
+        ];
 
     /// <summary>Writes only the meeting's dates that are over, and their totals.</summary>
     public async Task UpdateOccurrencesAsync(Guid meetingId, MeetingState state) =>
@@ -39,17 +42,17 @@ internal sealed class MeetingIndexer(
         }
     }
 
-    public async Task RemoveRowsAsync(Guid meetingId)
+    /// <summary>Removes the meeting's dates and its conference, and returns the statements that remove the rest.</summary>
+    public async Task<IEnumerable<SqlStatement>> PrepareRemovalAsync(Guid meetingId)
     {
         await events.RemoveAsync(meetingId, CancellationToken.None);
         await occurrences.RemoveAsync(meetingId, before: int.MaxValue, CancellationToken.None);
-        await list.RemoveAsync(meetingId, CancellationToken.None);
 
         // An interrupted erasure finds the meeting through the index, so its rows are removed last.
-        await records.ReplaceAsync(meetingId, [], CancellationToken.None);
+        return [MeetingList.Remove(meetingId), records.Replace(meetingId, [])];
     }
 
-    private async Task UpdateAppointmentAsync(Guid meetingId, MeetingState state)
+    private async Task<IEnumerable<SqlStatement>> PrepareAppointmentAsync(Guid meetingId, MeetingState state)
     {
         var meeting = state.GetMeeting();
 
@@ -62,7 +65,6 @@ internal sealed class MeetingIndexer(
         var pastHostLinks = state.Links.Where(link => link.HolderLeft > overAt);
         var outcomes = new OutcomeRules(state, organisation.Value.Zone);
         var details = new AppointmentDetails(
-            end,
             await hosts.ListAsync(meeting, [.. links.Union(pastHostLinks)]),
             ParticipantNames.ListGuests(meeting.Content, links),
             links.Count(link => link.Content.Role is MeetingRole.User),
@@ -70,9 +72,7 @@ internal sealed class MeetingIndexer(
             outcomes.Find(time.GetUtcNow()),
             outcomes.FindGuestWait()
         );
-        var statements = await PrepareOccurrencesAsync(meetingId, state);
-        await tables.WriteAsync(statements.Prepend(appointments.Save(meetingId, details)), CancellationToken.None);
-        await invitations.SaveAsync(meetingId, state.Links, listed: links, CancellationToken.None);
+        return [appointments.Save(meetingId, details), invitations.Save(meetingId, state.Links, listed: links)];
     }
 
     /// <summary>Removes the occurrences that have expired, and returns the statements that store the others.</summary>
@@ -107,7 +107,7 @@ internal sealed class MeetingIndexer(
         return occurrences.Save(meetingId, meeting.IsSample ? all.ConvertAll(one => one with { Counted = null }) : all);
     }
 
-    private Task UpdateRecordsAsync(Guid meetingId, MeetingState state)
+    private SqlStatement ReplaceRecords(Guid meetingId, MeetingState state)
     {
         // An attendee has the same record ID as their personal link, and needs a record only without that link.
         var attendees = state.GetAttendance().Select(entry => MeetingRecord.ForAttendee(meetingId, entry));
@@ -115,6 +115,6 @@ internal sealed class MeetingIndexer(
             .ListFor(meetingId, state.Meeting, state.Links)
             .Concat(attendees)
             .DistinctBy(record => record.Id);
-        return records.ReplaceAsync(meetingId, all, CancellationToken.None);
+        return records.Replace(meetingId, all);
     }
 }

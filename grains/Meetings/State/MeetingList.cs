@@ -24,12 +24,11 @@ public sealed class MeetingList(Tables tables)
         $"{NameKey.From(name)} {NameKey.From(idempotentId)}";
 
     /// <summary>Inserts a meeting. In an existing row, only the name, the times and the closing are updated.</summary>
-    internal async Task SaveAsync(
-        Guid id,
-        StoredMeeting meeting,
-        TimeZoneInfo zone,
-        CancellationToken cancellationToken
-    )
+    /// <remarks>
+    /// The times have their own statement, because SQLite rewrites the index entry of every column that is set. An
+    /// insert that conflicts would still use up a number.
+    /// </remarks>
+    internal static SqlStatement Save(Guid id, StoredMeeting meeting, TimeZoneInfo zone)
     {
         var content = meeting.Content;
         var plan = MeetingPlan.Parse(content.Metadata, zone);
@@ -41,39 +40,41 @@ public sealed class MeetingList(Tables tables)
             searchKey = GetSearchKey(content.Name, content.IdempotentId),
             meeting.Created,
             starts = ColumnTypes.ToTicks(plan.Start ?? content.NotBefore),
+            ends = ColumnTypes.ToTicks(meeting.GetEndTime(zone)),
             duration = plan.GetWholeMinutes(),
             idempotentId = content.IdempotentId.Replace("\0", "", StringComparison.Ordinal),
             closed = ColumnTypes.ToTicks(meeting.Closed),
             meeting.IsCancelled,
         };
-        await tables.WriteAsync(
+        return new(
             """
             INSERT INTO meeting
-              (id, slug, name, search_key, created, starts, closed, cancelled, idempotent_id, duration)
-            VALUES (@id, @Slug, @Name, @searchKey, @Created, @starts, @closed, @IsCancelled, @idempotentId, @duration)
-            ON CONFLICT (id) DO UPDATE
-            SET closed = coalesce(meeting.closed, excluded.closed), starts = excluded.starts,
-                cancelled = (meeting.cancelled OR excluded.cancelled),
-                name = excluded.name, search_key = excluded.search_key, duration = excluded.duration
-            WHERE (meeting.closed IS NULL AND excluded.closed IS NOT NULL)
-               OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1) OR meeting.name <> excluded.name
-               OR meeting.search_key <> excluded.search_key
-               OR coalesce(meeting.duration, 0) <> coalesce(excluded.duration, 0)
+              (id, slug, name, search_key, created, starts, ends, closed, cancelled, idempotent_id, duration, guest_names)
+            SELECT @id, @Slug, @Name, @searchKey, @Created, @starts, @ends, @closed, @IsCancelled, @idempotentId,
+              @duration, ''
+            WHERE NOT EXISTS (SELECT 1 FROM meeting WHERE id = @id) ON CONFLICT (id) DO NOTHING;
+            UPDATE meeting SET starts = @starts, ends = @ends
+            WHERE id = @id AND (starts, ends) IS DISTINCT FROM (@starts, @ends);
+            UPDATE meeting SET closed = coalesce(closed, @closed), cancelled = (cancelled OR @IsCancelled),
+              name = @Name, search_key = @searchKey, duration = @duration
+            WHERE id = @id AND (closed, name, search_key, duration)
+              IS DISTINCT FROM (coalesce(closed, @closed), @Name, @searchKey, @duration)
             """,
-            row,
-            cancellationToken
+            row
         );
     }
 
     internal async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAsync([Remove(id)], cancellationToken);
+
+    internal static SqlStatement Remove(Guid id) =>
+        new(
             """
             DELETE FROM meeting_host WHERE meeting = @id;
             DELETE FROM meeting_invitation WHERE meeting = @id;
             DELETE FROM meeting WHERE id = @id
             """,
-            new { id = $"{id}" },
-            cancellationToken
+            new { id = $"{id}" }
         );
 
     /// <summary>Returns a page of the meetings that may have expired. Only their grains know their last use.</summary>

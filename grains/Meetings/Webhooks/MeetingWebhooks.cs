@@ -10,26 +10,15 @@ internal sealed class MeetingWebhooks(Tables tables)
     {
         if (!meeting.IsSample)
         {
-            await WriteAsync(events);
+            await tables.WriteAndSignalAsync(
+                [WebhookOutbox.SignalName],
+                [WebhookOutbox.Queue(tables, events)],
+                CancellationToken.None
+            );
         }
     }
 
-    /// <summary>Queues the events that are stored with their changes, and returns the state without them.</summary>
-    public async Task<MeetingState> FlushAsync(MeetingState state)
-    {
-        if (state.PendingEvents is not { } pending)
-        {
-            return state;
-        }
-
-        await WriteAsync([.. pending.SelectMany(change => change.ToEvents())]);
-        return state with { PendingEvents = null };
-    }
-
-    private async Task WriteAsync(WebhookEvent[] events) =>
-        await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName],
-            [WebhookOutbox.Queue(tables, events)],
-            CancellationToken.None
-        );
+    /// <summary>Returns the statement that queues the events that are stored with their changes.</summary>
+    public SqlStatement QueuePending(MeetingState state) =>
+        WebhookOutbox.Queue(tables, state.PendingEvents?.SelectMany(change => change.ToEvents()).ToArray());
 }

@@ -31,7 +31,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
             LastTimeRunning: null
         );
 
-        await list.SaveAsync(id, meeting, TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, meeting, TimeZoneInfo.Utc));
 
         var listed = Assert.Single(
             (await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancellation)).Items
@@ -44,18 +44,18 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Single((await list.ListAsync(new("hoarau Anne-Lise"), [id], now, Cancellation)).Items);
         Assert.Single((await list.ListAsync(new("mediation Anne-Lise"), only: null, from: null, Cancellation)).Items);
         Assert.Empty((await list.ListAsync(new("hoarau Paul"), only: null, from: null, Cancellation)).Items);
-        await records.ReplaceAsync(id, [], Cancellation);
+        await WriteAsync(records.Replace(id, []));
         var renamed = meeting with { Content = content with { Name = "Cadastre" } };
-        await list.SaveAsync(id, renamed, TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, renamed, TimeZoneInfo.Utc));
         Assert.Equal(
             "Cadastre",
             Assert.Single((await list.ListAsync(new("cadastre"), [id], now, Cancellation)).Items).Name
         );
         var moved = meeting with { Content = content with { Metadata = """{"start":"2098-01-07T09:00:00Z"}""" } };
-        await list.SaveAsync(id, moved, TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, moved, TimeZoneInfo.Utc));
         Assert.Equal(2098, (await list.FindAsync(listed.Number, Cancellation))!.Start!.Value.Year);
-        await list.SaveAsync(id, meeting with { Closed = now, IsCancelled = true }, TimeZoneInfo.Utc, Cancellation);
-        await list.SaveAsync(id, meeting, TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, meeting with { Closed = now, IsCancelled = true }, TimeZoneInfo.Utc));
+        await WriteAsync(MeetingList.Save(id, meeting, TimeZoneInfo.Utc));
         Assert.Equal(listed with { Closed = now, Cancelled = true }, await list.FindAsync(listed.Number, Cancellation));
         Assert.Empty((await list.ListAsync(new(), only: null, now, Cancellation)).Items);
         await Storage
@@ -87,21 +87,19 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var content = new LinkDefinition("m", MeetingRole.User, "M", "m@example.org", null, false, null, null, "en");
         var link = LinkRules.Create(new(), new(content, Invites: true, "https://example.org"), account: null, now);
         var row = $"{InvitationSender.GetMailIdPrefix(id, link.Number, now)}0>m@example.org";
-        await Storage
-            .GetService<MeetingRecordIndex>()
-            .ReplaceAsync(id, [MeetingRecord.ForLink(id, link)], Cancellation);
-        await log.SaveAsync(id, [link], [link], Cancellation);
+        await WriteAsync(Storage.GetService<MeetingRecordIndex>().Replace(id, [MeetingRecord.ForLink(id, link)]));
+        await WriteAsync(log.Save(id, [link], [link]));
         await mails.EnqueueAsync(row, [1], now, Cancellation);
 
         await mails.MarkFailedAsync(row, "550", retryAt: null, Cancellation);
         await mails.DeleteFinishedAsync(now.AddDays(1), 10, Cancellation);
-        await log.SaveAsync(id, [link], [link], Cancellation);
+        await WriteAsync(log.Save(id, [link], [link]));
 
         Assert.Equal(
             [new InvitationMailStatus("1", "m@example.org", MailState.Failed, Error: null)],
             await log.ListAsync(id, Cancellation)
         );
-        await log.SaveAsync(id, [link.Invite(address: null, now)], [link], Cancellation);
+        await WriteAsync(log.Save(id, [link.Invite(address: null, now)], [link]));
         Assert.Empty(await log.ListAsync(id, Cancellation));
     }
 
@@ -123,12 +121,13 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         );
         await accounts.TryInviteAsync(account, new([1], now), Cancellation);
         var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, "{}", now, null);
-        await list.SaveAsync(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc));
+        await WriteAsync(new SqlStatement("UPDATE meeting SET guest_names = NULL"));
         Assert.Single(await store.ListMissingAsync(long.MaxValue, Cancellation));
         var host = new MeetingHost(1, account.Id, "Mrs A.", now, StandsInFor: "staff:1");
 
         MeetingHost[] hosts = [host, new(2, "staff:deleted", "Bo", now)];
-        var details = new AppointmentDetails(period.Until, hosts, "Zoé", 2, 1, MeetingOutcome.HostDidNotCome, period);
+        var details = new AppointmentDetails(hosts, "Zoé", 2, 1, MeetingOutcome.HostDidNotCome, period);
         await Storage.GetService<Tables>().WriteAsync([store.Save(id, details)], Cancellation);
 
         Assert.Empty(await store.ListMissingAsync(long.MaxValue, Cancellation));
@@ -170,7 +169,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var now = Storage.Clock.GetUtcNow();
         var hours = new TimeWindow(now.AddDays(-7), now.AddDays(-7).AddHours(1));
         var content = new MeetingDefinition("visio", "form-7", "Follow-up", [], [], [], null, null, "{}", now, null);
-        await list.SaveAsync(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc, Cancellation);
+        await WriteAsync(MeetingList.Save(id, new(content, "", now, now, "visio", [], [], null), TimeZoneInfo.Utc));
         var earlier = new EarlierDetails(
             "Rent",
             MeetingList.GetSearchKey("Rent", "form-7"),
@@ -239,12 +238,12 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Empty(await records.SearchLinksAsync(new("%"), Cancellation));
         Assert.Empty(await records.SearchMeetingsAsync(new("1"), Cancellation));
         var meeting = Assert.Single(await records.SearchMeetingsAsync(new("Zoé MARTIN"), Cancellation));
-        await records.ReplaceAsync(id, [meeting], Cancellation);
+        await WriteAsync(records.Replace(id, [meeting]));
         Assert.Empty(await records.SearchLinksAsync(new("martin"), Cancellation));
         Assert.Equal(meeting, await records.FindAsync($"{meeting.Id}", Cancellation));
-        await records.ReplaceAsync(id, [meeting with { SearchKey = " " }], Cancellation);
+        await WriteAsync(records.Replace(id, [meeting with { SearchKey = " " }]));
         Assert.Empty(await records.SearchMeetingsAsync(new("martin"), Cancellation));
-        await records.ReplaceAsync(id, [], Cancellation);
+        await WriteAsync(records.Replace(id, []));
         await Storage.GetService<MeetingEndedWebhooks>().RemoveAsync(id, Cancellation);
         Assert.Null(await records.FindAsync($"{meeting.Id}", Cancellation));
     }
@@ -309,4 +308,39 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.True(await store.RemoveAsync("one", Cancellation));
         Assert.False(await store.UpdateAsync(server, Cancellation));
     }
+
+    [Fact]
+    public async Task Rows_SavedAgain_AreWrittenOnlyWhereTheyDiffer()
+    {
+        var id = Guid.NewGuid();
+        var now = Storage.Clock.GetUtcNow();
+        var content = new MeetingDefinition("visio", "form-7", "RDV", [], [], [], null, null, "{}", now, null);
+        var meeting = new StoredMeeting(content, "", now, now, "visio", [], [], null);
+        var guest = new LinkDefinition("m", MeetingRole.User, "M", "m@example.org", null, false, null, null, "en");
+        var link = LinkRules.Create(new(), new(guest, Invites: true, "https://example.org"), account: null, now);
+        MeetingHost anna = new(2, "name:anna", "Anna", now);
+        MeetingHost bo = new(3, "name:bo", "Bo", now);
+        await SaveAsync(meeting, anna, bo);
+
+        Assert.Equal(0, await SaveAsync(meeting, anna, bo));
+        Assert.Equal(1, await SaveAsync(meeting, anna, bo with { StandsInFor = "staff:1" }));
+        Assert.Equal(1, await SaveAsync(meeting, anna));
+        Assert.Equal(1, await SaveAsync(meeting with { Closed = now }, anna));
+
+        ValueTask<int> SaveAsync(StoredMeeting stored, params MeetingHost[] hosts) =>
+            WriteAsync(
+                [
+                    MeetingList.Save(id, stored, TimeZoneInfo.Utc),
+                    Storage.GetService<AppointmentStore>().Save(id, new(hosts, "M", 1, 0, null, null)),
+                    Storage.GetService<InvitationLog>().Save(id, [link], [link]),
+                    Storage.GetService<MeetingRecordIndex>().Replace(id, [MeetingRecord.ForLink(id, link)]),
+                    .. Storage
+                        .GetService<OccurrenceStore>()
+                        .Save(id, [new(1, now, "visio", MeetingOutcome.HostDidNotCome, MeetingOutcome.HostDidNotCome)]),
+                ]
+            );
+    }
+
+    private ValueTask<int> WriteAsync(params SqlStatement[] statements) =>
+        Storage.GetService<Tables>().WriteAsync(statements, Cancellation);
 }
