@@ -1,10 +1,7 @@
-using System.Buffers.Text;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
 using Actors.Http;
-using Lib.Net.Http.WebPush;
-using Lib.Net.Http.WebPush.Authentication;
 
 namespace Actors.Notifications;
 
@@ -30,7 +27,6 @@ public sealed class PushSender : IPushSender, IDisposable
     private readonly PushOptions _settings;
     private readonly TimeProvider _time;
     private readonly HttpClient _http;
-    private readonly PushServiceClient _client;
     private readonly VapidSigner _signer;
 
     /// <param name="rules">
@@ -60,8 +56,7 @@ public sealed class PushSender : IPushSender, IDisposable
                 handler.MaxResponseHeadersLength = 16;
             }
         );
-        _http = new HttpClient(new RequestHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
-        _client = new PushServiceClient(_http) { AutoRetryAfter = false };
+        _http = new HttpClient(sockets) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
     /// <summary>
@@ -96,35 +91,26 @@ public sealed class PushSender : IPushSender, IDisposable
             return s_invalidKeysResponse;
         }
 
-        var authentication = await _signer.PrepareAsync(GetOrigin(endpoint), cancellationToken);
-        var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
-        subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
-        subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
+        var origin = GetOrigin(endpoint);
+        var authorization = await _signer.GetHeaderParameterAsync(origin, cancellationToken);
         using var timeout = new CancellationTokenSource(s_requestTimeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            await _client.RequestPushMessageDeliveryAsync(
-                subscription,
-                ToLibraryMessage(message),
-                authentication,
-                VapidAuthenticationScheme.Vapid,
-                linked.Token
-            );
-            return s_acceptedResponse;
-        }
-        catch (PushServiceClientException exception)
-        {
-            var refusal = ClassifyResponse(
-                (int)exception.StatusCode,
-                exception.Headers?.RetryAfter,
-                GetOrigin(endpoint)
-            );
-            return string.IsNullOrEmpty(exception.Body) ? refusal : refusal with { Reason = exception.Body };
+            using var request = CreateRequest(endpoint, message, authorization);
+            using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked.Token);
+            var answer = ClassifyResponse((int)response.StatusCode, response.Headers.RetryAfter, origin);
+            if (response.StatusCode < HttpStatusCode.BadRequest)
+            {
+                return answer;
+            }
+
+            var reason = await RefusalReason.ReadAsync(response, endpoint, _time, linked.Token);
+            return reason.Length == 0 ? answer : answer with { Reason = reason };
         }
         catch (CryptographicException) when (!EcPoints.IsValidPoint(message.P256dh))
         {
-            // The library checks the point when it imports it. Checking it before each push would import it twice.
+            // The encryption checks the point when it imports it. Checking it before each push would import it twice.
             return s_invalidKeysResponse;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -155,13 +141,44 @@ public sealed class PushSender : IPushSender, IDisposable
     private static PushResponse CreateRetry(string reason, string detail) =>
         new(PushAnswerKind.Retry, Status: 0, Detail: detail, Reason: reason);
 
-    private static Lib.Net.Http.WebPush.PushMessage ToLibraryMessage(PushMessage message) =>
-        new(new ReadOnlyMemoryContent(message.Payload))
+    /// <summary>Creates the request of RFC 8030, section 5.</summary>
+    private HttpRequestMessage CreateRequest(Uri endpoint, PushMessage message, string authorization)
+    {
+        var body = new ByteArrayContent(PushEncryption.Encrypt(message));
+        body.Headers.ContentType = new MediaTypeHeaderValue("application/octet-stream");
+        body.Headers.ContentEncoding.Add("aes128gcm");
+        var request = new HttpRequestMessage(HttpMethod.Post, endpoint)
         {
-            TimeToLive = message.TtlSeconds,
-            Topic = message.Topic,
-            Urgency = Enum.Parse<PushMessageUrgency>(UrgencyNames.Parse(message.Urgency ?? "normal").ToString()),
+            Content = body,
+            Version = HttpVersion.Version20,
+
+            // Without TLS, the HTTP version cannot be negotiated, so this is the only way to get HTTP/2.
+            VersionPolicy =
+                _settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
+                    ? HttpVersionPolicy.RequestVersionExact
+                    : HttpVersionPolicy.RequestVersionOrLower,
         };
+        request.Headers.Authorization = new AuthenticationHeaderValue("vapid", authorization);
+        request.Headers.Add("TTL", message.TtlSeconds.ToString(CultureInfo.InvariantCulture));
+        if (message.TtlSeconds == 0)
+        {
+            // Windows' push service caches by default, and rejects a TTL of 0 as a conflict with that policy. Other
+            // services ignore the header.
+            request.Headers.Add("X-WNS-Cache-Policy", "no-cache");
+        }
+
+        if (message.Urgency is not (null or "normal"))
+        {
+            request.Headers.Add("Urgency", message.Urgency);
+        }
+
+        if (!string.IsNullOrWhiteSpace(message.Topic))
+        {
+            request.Headers.Add("Topic", message.Topic);
+        }
+
+        return request;
+    }
 
     private PushResponse ClassifyResponse(int status, RetryConditionHeaderValue? retryAfter, string origin)
     {
@@ -193,51 +210,5 @@ public sealed class PushSender : IPushSender, IDisposable
         }
 
         return TimeSpan.FromTicks(Math.Clamp(delay.Value.Ticks, 0, s_maxRetryAfter.Ticks));
-    }
-
-    /// <summary>
-    /// Adjusts the HTTP requests that the Web Push library makes. It requests HTTP/2, and replaces the VAPID token with
-    /// one whose audience (the push service's origin) includes the port. The library reads a response body without a
-    /// limit, so the body is replaced with the <see cref="RefusalReason"/>.
-    /// </summary>
-    internal sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
-    {
-        protected override async Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        )
-        {
-            var endpoint = request.RequestUri!;
-            request.Headers.Authorization = new AuthenticationHeaderValue(
-                "vapid",
-                sender._signer.GetHeaderParameter(GetOrigin(endpoint))
-            );
-            if (request.Headers.TryGetValues("TTL", out var ttl) && ttl.Contains("0", StringComparer.Ordinal))
-            {
-                // Windows' push service caches by default, and rejects a TTL of 0 as a conflict with that policy.
-                // Other services ignore the header.
-                request.Headers.Add("X-WNS-Cache-Policy", "no-cache");
-            }
-
-            // Without TLS, the HTTP version cannot be negotiated. RequestVersionExact is then the only way to get
-            // HTTP/2.
-            request.Version = HttpVersion.Version20;
-            request.VersionPolicy =
-                sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
-                    ? HttpVersionPolicy.RequestVersionExact
-                    : HttpVersionPolicy.RequestVersionOrLower;
-
-            // The library writes parts of the body synchronously. On HTTP/2, such a write blocks its thread until
-            // another thread has sent the bytes, so many concurrent requests would stall the whole thread pool.
-            await request.Content!.LoadIntoBufferAsync(cancellationToken);
-            var response = await base.SendAsync(request, cancellationToken);
-            var reason =
-                response.StatusCode >= HttpStatusCode.BadRequest
-                    ? await RefusalReason.ReadAsync(response, endpoint, sender._time, cancellationToken)
-                    : "";
-            response.Content.Dispose();
-            response.Content = new StringContent(reason);
-            return response;
-        }
     }
 }

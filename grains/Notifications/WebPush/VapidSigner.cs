@@ -10,9 +10,9 @@ internal sealed class VapidSigner(VapidKeyProvider keys, VapidContact contact, T
     private readonly Lock _lock = new();
     private VapidAuthentication? _authentication;
 
-    /// <summary>Returns the library's signer, after making sure that it has a token for the push service.</summary>
-    /// <remarks>The library checks its cache and signs without a lock, so the token must be cached first.</remarks>
-    public async ValueTask<VapidAuthentication> PrepareAsync(string origin, CancellationToken cancellationToken)
+    /// <summary>Returns the parameter of the Authorization header for a push service.</summary>
+    /// <remarks>The library checks its cache and signs without a lock of its own.</remarks>
+    public async ValueTask<string> GetHeaderParameterAsync(string origin, CancellationToken cancellationToken)
     {
         var pair = await keys.GetAsync(cancellationToken);
         var subject = contact.GetSubject();
@@ -25,17 +25,7 @@ internal sealed class VapidSigner(VapidKeyProvider keys, VapidContact contact, T
                 _tokens.Clear();
             }
 
-            _authentication.GetVapidSchemeAuthenticationHeaderValueParameter(origin);
-            return _authentication;
-        }
-    }
-
-    /// <summary>Returns the parameter of the Authorization header. Call <see cref="PrepareAsync"/> first.</summary>
-    public string GetHeaderParameter(string origin)
-    {
-        lock (_lock)
-        {
-            return _authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(origin);
+            return _authentication.GetVapidSchemeAuthenticationHeaderValueParameter(origin);
         }
     }
 
