@@ -14,15 +14,19 @@ public sealed class RegisterStore(Tables tables)
     /// <summary>Bounds the work for a ticket's page. It covers a school's 500 pupils on 20 dates.</summary>
     private const int MaxTicketsOfAddress = 10_000;
 
+    private static readonly string s_holderColumns = $"""
+        {TicketSql.HolderId("c")} AS holder_id, {TicketSql.TicketId("c")} AS ticket_id, c.data,
+        {CertificateRow.RecipientSql} AS recipient, c.session_id,
+        (c.session_id IS NOT NULL AND {TicketOriginStore.IsWalkInSql}) AS is_walk_in,
+        (c.is_self_named OR (c.ticket_id IS NOT NULL AND EXISTS (SELECT 1 FROM tally_certificate named
+          WHERE {TicketSql.PrecedesForHolder("named", "c")} AND named.is_self_named))) AS is_self_named
+        """;
+
     private static readonly string s_columns = $"""
-        c.certificate, {TicketSql.HolderId("c")} AS holder_id, {TicketSql.TicketId("c")} AS ticket_id, c.data,
-        c.metadata, c.buyer_name, {CertificateRow.RecipientSql} AS recipient, c.session_id, c.ticket_type,
+        {s_holderColumns}, c.certificate, c.metadata, c.buyer_name, c.ticket_type,
         c.validity_start, c.validity_end, c.revoked, c.blocked, c.erased, c.signed_until, c.change,
         c.scope, coalesce(c.first_version, c.version) AS first_version, c.extra_entries,
-        CASE WHEN NOT c.deleted THEN c.withdrawn_at END AS withdrawn_at,
-        (c.session_id IS NOT NULL AND {TicketOriginStore.IsWalkInSql}) AS is_walk_in,
-        (c.is_self_named OR EXISTS (SELECT 1 FROM tally_certificate named
-          WHERE {TicketSql.PrecedesForHolder("named", "c")} AND named.is_self_named)) AS is_self_named
+        CASE WHEN NOT c.deleted THEN c.withdrawn_at END AS withdrawn_at
         """;
 
     /// <summary>Returns the tickets that may be valid within a window, or were until they were withdrawn.</summary>
@@ -85,18 +89,22 @@ public sealed class RegisterStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"""
-            SELECT {s_columns}, wanted FROM (
-              SELECT wanted, coalesce((
-                SELECT later.certificate FROM tally_certificate given CROSS JOIN tally_certificate later
-                WHERE given.certificate = wanted AND later.ticket_id = {TicketSql.TicketId("given")}
-                  AND later.holder_id = {TicketSql.HolderId("given")}
-                ORDER BY later.ordinal DESC LIMIT 1), wanted) AS held
-              FROM {tables.JsonRowsSql("@ids", "wanted uuid")}) AS codes
-            CROSS JOIN tally_certificate c WHERE c.certificate = held AND c.campaign || '' = @campaign
-            """,
+            GetFindSql(s_columns),
             new { campaign, ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
             (FoundRow row) => (row.Wanted, row.ToTicket()),
+            cancellationToken
+        );
+
+    /// <summary>Like <see cref="FindAsync"/>, but reads only what decides which tickets are one person.</summary>
+    internal ValueTask<ImmutableArray<(Guid Certificate, RegisterTicket Ticket)>> FindHoldersAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            GetFindSql(s_holderColumns),
+            new { campaign, ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            (FoundHolderRow row) => (row.Wanted, row.ToHolder()),
             cancellationToken
         );
 
@@ -176,23 +184,75 @@ public sealed class RegisterStore(Tables tables)
             };
     }
 
-    private record TicketRow
-    {
-        public required Guid Certificate { get; init; }
+    private string GetFindSql(string columns) =>
+        $"""
+            SELECT {columns}, wanted FROM (
+              SELECT wanted, coalesce((
+                SELECT later.certificate FROM tally_certificate given CROSS JOIN tally_certificate later
+                WHERE given.certificate = wanted AND later.ticket_id = {TicketSql.TicketId("given")}
+                  AND later.holder_id = {TicketSql.HolderId("given")}
+                ORDER BY later.ordinal DESC LIMIT 1), wanted) AS held
+              FROM {tables.JsonRowsSql("@ids", "wanted uuid")}) AS codes
+            CROSS JOIN tally_certificate c WHERE c.certificate = held AND c.campaign || '' = @campaign
+            """;
 
+    private record HolderRow
+    {
         public required Guid HolderId { get; init; }
 
         public required Guid TicketId { get; init; }
 
         public required string Data { get; init; }
 
-        public required string Metadata { get; init; }
-
-        public required string? BuyerName { get; init; }
-
         public required string? Recipient { get; init; }
 
         public required Guid? SessionId { get; init; }
+
+        public required bool IsWalkIn { get; init; }
+
+        public required bool IsSelfNamed { get; init; }
+
+        /// <remarks>The full name is in the data, so the metadata is not needed.</remarks>
+        public RegisterTicket ToHolder() =>
+            new()
+            {
+                HolderId = HolderId,
+                Identity = GetIdentity(TicketHolder.Read(ParsePairs(Data), metadata: [])),
+                SessionId = SessionId,
+                IsWalkIn = IsWalkIn,
+                TicketId = HolderId == TicketId ? null : TicketId,
+            };
+
+        protected static ImmutableArray<TextPair> ParsePairs(string json)
+        {
+            try
+            {
+                return TextPairColumn.Parse(json);
+            }
+            catch (JsonException)
+            {
+                // One corrupt certificate must not make every report fail.
+                return [];
+            }
+        }
+
+        /// <remarks>The holder of a link could otherwise type another person's name, and get that person's dates.</remarks>
+        protected string? GetIdentity(TicketHolder holder) =>
+            IsSelfNamed ? null : AttendanceRules.GetIdentity(holder.Name.Full, Recipient ?? "");
+    }
+
+    private sealed record FoundHolderRow : HolderRow
+    {
+        public required Guid Wanted { get; init; }
+    }
+
+    private record TicketRow : HolderRow
+    {
+        public required Guid Certificate { get; init; }
+
+        public required string Metadata { get; init; }
+
+        public required string? BuyerName { get; init; }
 
         public required string? TicketType { get; init; }
 
@@ -205,10 +265,6 @@ public sealed class RegisterStore(Tables tables)
         public required bool Blocked { get; init; }
 
         public required bool Erased { get; init; }
-
-        public required bool IsWalkIn { get; init; }
-
-        public required bool IsSelfNamed { get; init; }
 
         public required SessionScope Scope { get; init; }
 
@@ -227,16 +283,13 @@ public sealed class RegisterStore(Tables tables)
             var metadata = ParsePairs(Metadata);
             var holder = TicketHolder.Read(ParsePairs(Data), metadata);
             var name = holder.GetDisplayName(Certificate, BuyerName);
-
-            // The holder of a link could otherwise type another person's name, and get that person's dates.
-            var identity = IsSelfNamed ? null : AttendanceRules.GetIdentity(holder.Name.Full, Recipient ?? "");
             return new()
             {
                 HolderId = HolderId,
                 Certificate = Certificate,
                 Name = name,
                 HasBuyerName = !holder.HasName && !string.IsNullOrEmpty(BuyerName),
-                Identity = identity,
+                Identity = GetIdentity(holder),
                 SessionId = SessionId,
                 IsWalkIn = IsWalkIn,
                 IsValid = !Revoked && !Blocked,
@@ -258,19 +311,6 @@ public sealed class RegisterStore(Tables tables)
                 IsErased = Erased,
                 TicketId = HolderId == TicketId ? null : TicketId,
             };
-        }
-
-        private static ImmutableArray<TextPair> ParsePairs(string json)
-        {
-            try
-            {
-                return TextPairColumn.Parse(json);
-            }
-            catch (JsonException)
-            {
-                // One corrupt certificate must not make every report fail.
-                return [];
-            }
         }
     }
 

@@ -80,6 +80,19 @@ public sealed class ArrivalStore(Tables tables, TotalReader gaps)
         }
     }
 
+    /// <summary>Returns the position of the last change to any ticket that has arrived, or null if none has.</summary>
+    internal ValueTask<long?> FindLastTicketChangeAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<long?>(
+            $"""
+            SELECT c.change FROM tally_certificate c
+            WHERE c.campaign = @campaign
+              AND EXISTS (SELECT 1 FROM tally_arrival a WHERE a.ticket_id = {TicketSql.TicketId("c")})
+            ORDER BY c.change DESC LIMIT 1
+            """,
+            new { campaign },
+            cancellationToken
+        );
+
     /// <summary>Returns the last day for which any of some scans counts, or null if none is an entry.</summary>
     internal Task<DateOnly?> FindLastDayOfScansAsync(IEnumerable<Guid> eventIds, CancellationToken cancellationToken) =>
         FindDayAsync(

@@ -22,7 +22,7 @@ public sealed class VisitorCounter(ArrivalStore arrivals, RegisterStore tickets)
         {
             found.AddRange(page);
             var unknown = page.Select(arrival => arrival.Certificate).Where(id => !holders.ContainsKey(id)).Distinct();
-            foreach (var (certificate, ticket) in await tickets.FindAsync(campaign, unknown, cancellationToken))
+            foreach (var (certificate, ticket) in await tickets.FindHoldersAsync(campaign, unknown, cancellationToken))
             {
                 holders[certificate] = ticket;
             }

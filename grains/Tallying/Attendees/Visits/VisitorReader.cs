@@ -16,6 +16,8 @@ public sealed class VisitorReader(
     TimeProvider time
 )
 {
+    private readonly VisitorCountCache _cache = new(arrivals, counter);
+
     /// <summary>Returns the visitors of each period, or null for one that can no longer be counted.</summary>
     /// <param name="days">The result of <see cref="ArrivalStore.ListTotalsAsync"/>.</param>
     public async Task<Dictionary<DayRange, VisitorCounts?>> ReadAsync(
@@ -38,7 +40,7 @@ public sealed class VisitorReader(
         var rowsFrom = await arrivals.FindRowsCompleteFromAsync(campaign, cancellationToken);
         var peopleFrom = await gaps.FindCompleteFromAsync(TallyTotals.GetPeopleGap(campaign), cancellationToken);
         var missing = visited.Values.OfType<DayRange>().Where(range => !known.ContainsKey(range) && CanCount(range));
-        foreach (var (range, counts) in await counter.CountAsync(campaign, [.. missing], cancellationToken))
+        foreach (var (range, counts) in await _cache.CountAsync(campaign, days, [.. missing], cancellationToken))
         {
             known[range] = counts;
         }

@@ -228,6 +228,39 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
+    public async Task Visitors_OfARunningMonth_AreCountedAgainOnlyAfterAChangeThatConcernsThem()
+    {
+        Storage.Clock.SetUtcNow(s_firstEvening);
+        var weeks = await AddCourseAsync();
+        var first = await AddStudentAsync("Ada", weeks[0]);
+        var second = await AddStudentAsync("Ada", weeks[1]);
+        await Scans.EnterAsync(first, weeks[0].Start);
+        await Scans.EnterAsync(second, weeks[1].Start);
+        Storage.Clock.SetUtcNow(weeks[1].End);
+        var counted = await ReadAsync();
+        Assert.Equal(1, counted!.Get().Visitors);
+
+        var bob = await AddStudentAsync("Bob", weeks[1]);
+        Assert.Same(counted, await ReadAsync());
+
+        await RenameAsync(second, "Cy");
+        Assert.Equal(2, await CountVisitorsAsync(s_january));
+
+        var entry = await Scans.EnterAsync(bob, weeks[1].Start);
+        Assert.Equal(3, await CountVisitorsAsync(s_january));
+
+        await Scans.UndoAsync(entry);
+        Assert.Equal(2, await CountVisitorsAsync(s_january));
+
+        async Task<VisitorCounts?> ReadAsync()
+        {
+            await UpdateIndexAsync(Index);
+            var totals = await Arrivals.ListTotalsAsync("expo", Cancellation);
+            return (await Visitors.ReadAsync("expo", totals, [s_january], Cancellation))[s_january];
+        }
+    }
+
+    [Fact]
     public async Task Visitors_OfATransferredTicket_AreBothHolders()
     {
         var ada = await AddStudentAsync("Ada", session: null);
