@@ -211,12 +211,6 @@ Scenario[] scenarios =
         PermitDelays.RunAsync
     ),
     new(
-        "permit-sheets",
-        "time and memory for the workbooks of 100,000 dossiers, alerts and a monthly report, compared with "
-            + "npm's exceljs",
-        PermitSheets.RunAsync
-    ),
-    new(
         "cold-start",
         "time and CPU time from process start to the first response; memory when idle (argument: idle minutes, default 6)",
         ColdStart.RunAsync

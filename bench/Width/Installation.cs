@@ -6,9 +6,10 @@ namespace Actors.Bench.Width;
 /// <summary>One version of Actors on SQLite in 512 MB, with a mail server, and the costs of a workload there.</summary>
 internal sealed class Installation : IAsyncDisposable
 {
-    private const int MemoryMegabytes = 512;
+    public const int MemoryMegabytes = 512;
 
     private readonly MemoryLimit _limit;
+    private readonly HttpClient _visitor;
 
     private Installation(ApiProcess api, MailSink mail, MemoryLimit limit, string[] settings)
     {
@@ -17,6 +18,7 @@ internal sealed class Installation : IAsyncDisposable
         Settings = settings;
         Staff = api.CreateClient();
         Staff.Timeout = TimeSpan.FromMinutes(10);
+        _visitor = api.CreateClient(admin: false);
         _limit = limit;
     }
 
@@ -50,6 +52,13 @@ internal sealed class Installation : IAsyncDisposable
         string[] launcher = [.. limit.Launcher, "env", "MALLOC_ARENA_MAX=2"];
         var api = await ApiProcess.StartWithLauncherAsync(launcher, publishFolder, CancellationToken.None, settings);
         return new(api, mail, limit, settings) { Scale = scale };
+    }
+
+    /// <summary>Restarts the process on its data, with further settings such as the address of a partner.</summary>
+    public async Task RestartAsync(params string[] furtherSettings)
+    {
+        await Api.StopAsync();
+        await Api.RestartAsync(CancellationToken.None, [.. Settings, .. furtherSettings]);
     }
 
     /// <summary>Measures work on a number of items, with what the process does for it in the background.</summary>
@@ -89,14 +98,16 @@ internal sealed class Installation : IAsyncDisposable
     }
 
     /// <summary>Sends content or JSON with the admin token, and returns the JSON of a successful answer, if any.</summary>
-    public async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null)
-    {
-        using var request = new HttpRequestMessage(method, path);
-        request.Content = body is null or HttpContent ? body as HttpContent : JsonContent.Create(body);
-        using var response = await Staff.SendAsync(request);
-        var answer = await ReadAsync(response);
-        return answer is [] ? default : JsonElement.Parse(answer);
-    }
+    public Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null) =>
+        SendAsync(Staff, method, path, body, token: null);
+
+    /// <summary>Sends a request without a credential, or with another than the admin token.</summary>
+    public Task<JsonElement> SendAsVisitorAsync(
+        HttpMethod method,
+        string path,
+        object? body = null,
+        string? token = null
+    ) => SendAsync(_visitor, method, path, body, token);
 
     public Task<JsonElement> PostAsync(string path, object? body = null) => SendAsync(HttpMethod.Post, path, body);
 
@@ -148,9 +159,26 @@ internal sealed class Installation : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Staff.Dispose();
+        _visitor.Dispose();
         await Api.DisposeAsync();
         Mail.Dispose();
         _limit.Dispose();
+    }
+
+    private static async Task<JsonElement> SendAsync(
+        HttpClient client,
+        HttpMethod method,
+        string path,
+        object? body,
+        string? token
+    )
+    {
+        using var request = new HttpRequestMessage(method, path);
+        request.Headers.Authorization = token is null ? null : new("Bearer", token);
+        request.Content = body is null or HttpContent ? body as HttpContent : JsonContent.Create(body);
+        using var response = await client.SendAsync(request);
+        var answer = await ReadAsync(response);
+        return answer is [] ? default : JsonElement.Parse(answer);
     }
 
     private static async Task<byte[]> ReadAsync(HttpResponseMessage response)

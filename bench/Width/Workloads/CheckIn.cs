@@ -54,6 +54,10 @@ internal sealed class CheckIn : IWorkload
             OpeningCrowd.OpenAsync(site.Staff, fair.Reader, CancellationToken.None)
         );
         await MeasureChangesAsync(site, fair);
+        await ConsolePages.MeasureAsync(site, "/console", "/console/campaigns", "/console/desk/fair");
+        await ConsolePages.MeasureWithTabsAsync(site, "/console/campaigns/fair");
+        await ConsolePages.MeasureAsync(site, $"/console/campaigns/fair/people/{people[0].Id}");
+        await Commands.MeasureBackupAsync(site, people.Length);
     }
 
     private static async Task MeasureScansAsync(Installation site, BenchEvent fair, Person[] arrivals)

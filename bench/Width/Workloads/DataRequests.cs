@@ -35,6 +35,8 @@ internal sealed class DataRequests : IWorkload
             site.PostAsync("/api/privacy/export", new { records })
         );
         await site.MeasureEachAsync(new("erase a person", Floor.Commit), selections, records => EraseAsync(site, records));
+        await ConsolePages.MeasureAsync(site, "/console/personal-data", "/console/retention");
+        await Commands.MeasureAsync(site, "actors erasures", "erasures", "-");
     }
 
     private static async Task<object[]> FindAsync(Installation site, string term)

@@ -53,8 +53,9 @@ internal sealed class PermitRegister : IWorkload
             await site.MeasureGetAsync(name, path);
         }
 
-        await site.MeasureAsync(new("export permits", Floor.RowRead), people.Length, () => site.GetBytesAsync("/api/permits.xlsx"));
+        await site.MeasureWorkbookAsync("export permits", "/api/permits.xlsx", people.Length);
         await MeasureChangesAsync(site);
+        await ConsolePages.MeasureAsync(site, "/console/permits", "/console/permits/import");
         await MeasureScansAsync(site);
 
         Task MeasureRowsAsync(string name, Func<Task> work) =>
