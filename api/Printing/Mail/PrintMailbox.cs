@@ -26,7 +26,6 @@ internal sealed partial class PrintMailbox(
 {
     private const int MaxMailsPerPoll = 50;
     private const int MaxMailsPerDeletion = 500;
-    private const int TimeoutMilliseconds = 60_000;
 
     /// <summary>
     /// How long to keep retrying an email after transient failures. The email is then flagged and marked as read.
@@ -41,6 +40,9 @@ internal sealed partial class PrintMailbox(
     /// </summary>
     private readonly HashSet<UniqueId> _deferredMails = [];
 
+    /// <summary>The time before which the server has asked for no further requests.</summary>
+    private DateTimeOffset _backoffUntil;
+
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
@@ -51,13 +53,34 @@ internal sealed partial class PrintMailbox(
     {
         if (!await lease.TryAcquireAsync(cancellationToken))
         {
+            connector.Disconnect();
             return;
         }
 
-        using var client = new ImapClient { Timeout = TimeoutMilliseconds, CheckCertificateRevocation = false };
-        await connector.ConnectAsync(client, cancellationToken);
-        var inbox = client.Inbox!;
-        await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
+        if (Time.GetUtcNow() < _backoffUntil)
+        {
+            throw new DependencyUnavailableException($"The IMAP server throttles requests until {_backoffUntil:u}.");
+        }
+
+        try
+        {
+            await PollAsync(await connector.OpenInboxAsync(cancellationToken), cancellationToken);
+        }
+        catch (Exception exception) when (ImapFailures.IsServerBusy(exception))
+        {
+            _backoffUntil = Time.GetUtcNow() + ImapFailures.GetBackoff(exception);
+            throw new DependencyUnavailableException("The IMAP server is throttling or unavailable.", exception);
+        }
+        catch (ImapCommandException)
+        {
+            // The session may be at fault, so the next poll starts another.
+            connector.Disconnect();
+            throw;
+        }
+    }
+
+    private async Task PollAsync(IMailFolder inbox, CancellationToken cancellationToken)
+    {
         var unread = await ownMail.SearchAsync(
             inbox,
             SearchQuery.NotSeen.And(SearchQuery.NotDeleted),
@@ -84,12 +107,12 @@ internal sealed partial class PrintMailbox(
         foreach (var id in queue.TakeWhile(_ => processed < MaxMailsPerPoll))
         {
             var isRetry = _failedMails.ContainsKey(id);
-            var exception = await TryProcessMailAsync(client, id, cancellationToken);
+            var exception = await TryProcessMailAsync(inbox, id, cancellationToken);
             lastFailure = exception ?? lastFailure;
             processed += _deferredMails.Contains(id) ? 0 : 1;
             // End this poll if a previously failed email fails again. Each failure can take minutes, and more of them
             // would delay new emails.
-            if (!client.IsConnected || (isRetry && exception is not null))
+            if (!connector.IsConnected || (isRetry && exception is not null))
             {
                 break;
             }
@@ -97,12 +120,11 @@ internal sealed partial class PrintMailbox(
             await lease.RenewAsync(cancellationToken);
         }
 
-        if (client.IsConnected)
+        if (connector.IsConnected)
         {
             await DeleteOldMailsAsync(inbox, cancellationToken);
         }
 
-        await client.DisconnectAsync(quit: true, cancellationToken);
         if (lastFailure is not null)
         {
             throw new IOException("A message in the print mailbox could not be processed.", lastFailure);
@@ -124,14 +146,13 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    /// <summary>Processes one message, and returns the exception if that fails.</summary>
+    /// <summary>Processes one message, and returns the exception if that fails. A busy server ends the poll.</summary>
     private async Task<Exception?> TryProcessMailAsync(
-        ImapClient client,
+        IMailFolder inbox,
         UniqueId id,
         CancellationToken cancellationToken
     )
     {
-        var inbox = client.Inbox!;
         var earlier = _failedMails.GetValueOrDefault(id);
         try
         {
@@ -162,12 +183,23 @@ internal sealed partial class PrintMailbox(
 
             return null;
         }
+        catch (Exception exception) when (ImapFailures.IsServerBusy(exception))
+        {
+            // The retry period starts again, because Gmail can throttle for a whole day. The attempt still counts, so
+            // that the other emails come first if the server refuses only this one.
+            _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, RetryUntil: null);
+            throw;
+        }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // A lack of memory is caught too. Otherwise, a large email would stop the process after every restart.
             LogMailFailed(Logger, exception, id.Id);
             var now = Time.GetUtcNow();
-            var isTransient = Outages.IsOutage(exception) || Failures.IsOutOfMemory(exception) || !client.IsConnected;
+            var isTransient =
+                exception is ImapCommandException
+                || Outages.IsOutage(exception)
+                || Failures.IsOutOfMemory(exception)
+                || !connector.IsConnected;
             var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
             _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
             return exception;
@@ -183,5 +215,5 @@ internal sealed partial class PrintMailbox(
     )]
     private static partial void LogMailSetAside(ILogger logger, uint uid, int attempts);
 
-    private sealed record FailedMail(int Attempts, DateTimeOffset RetryUntil);
+    private sealed record FailedMail(int Attempts, DateTimeOffset? RetryUntil);
 }

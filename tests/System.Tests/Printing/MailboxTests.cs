@@ -145,6 +145,7 @@ public sealed class MailboxTests : IAsyncDisposable
         Assert.Equal(1, _server.Tokens.IssuedCount);
 
         _server.Tokens.RevokeIssuedTokens();
+        _server.Relay.DropConnections();
         await Eventually.TrueAsync(() => _server.Tokens.IssuedCount == 2);
         await PrintAsync();
 
@@ -331,6 +332,45 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);
 
         Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.WaitForNextMailAsync())["text"]);
+    }
+
+    [Fact]
+    public async Task Polls_ShareOneConnection_AndReplaceADroppedOne()
+    {
+        await _server.StartAsync();
+        await ReadAnEmailAsync();
+        await ReadAnEmailAsync();
+        Assert.Equal(1, _server.Relay.ConnectionCount);
+
+        _server.Relay.DropConnections();
+        await ReadAnEmailAsync();
+
+        Assert.Equal(2, _server.Relay.ConnectionCount);
+
+        async Task ReadAnEmailAsync()
+        {
+            await _server.DeliverOldEmailAsync(daysAgo: 0);
+            await _server.WaitUntilAllMailIsReadAsync();
+        }
+    }
+
+    [Theory]
+    [InlineData("BAD Request is throttled. Suggested Backoff Time: 1500 milliseconds")]
+    [InlineData("NO [OVERQUOTA] Account exceeded command or bandwidth limits.")]
+    [InlineData("NO [UNAVAILABLE] Try again later.")]
+    [InlineData("NO Some messages could not be FETCHed (Failure)")]
+    public async Task Message_ThatTheServerRefusesForNow_GetsItsPinLater(string refusal)
+    {
+        await _server.StartAsync();
+        await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
+        _server.Relay.FetchRefusal = refusal;
+        await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "please", PdfAttachment);
+        await Eventually.TrueAsync(() => _server.Relay.RefusalCount >= 2);
+
+        _server.Relay.FetchRefusal = null;
+
+        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.WaitForNextMailAsync())["text"]);
+        Assert.Equal(1, _server.Relay.ConnectionCount);
     }
 
     private static MailboxStart ConnectedFortyDaysAgo(MailboxStart start) =>

@@ -29,6 +29,9 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// <summary>Issues the access tokens that Dovecot accepts instead of the password.</summary>
     public TokenEndpointDouble Tokens { get; private set; } = null!;
 
+    /// <summary>Carries the API's connections to the mailbox.</summary>
+    public ImapRelay Relay { get; private set; } = null!;
+
     /// <summary>Starts with the settings for Microsoft 365: OAuth instead of the password, and its headers.</summary>
     public async Task StartLikeMicrosoft365Async(string secret)
     {
@@ -56,6 +59,7 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         _port = LoopbackPorts.Allocate();
         Tokens = await TokenEndpointDouble.StartAsync("print@counter.test");
         _dovecot = await StartDovecotAsync(_folder, _port, Tokens.IntrospectionUrl);
+        Relay = new ImapRelay(_port);
         await _imap.ConnectAsync("127.0.0.1", _port, SecureSocketOptions.None, Cancellation);
         _imap.AuthenticationMechanisms.Remove("XOAUTH2");
         await _imap.AuthenticateAsync("print@counter.test", "right", Cancellation);
@@ -63,7 +67,7 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     }
 
     public Task StartPollingAsync(params string[] settings) =>
-        StartApiAsync(_clock, [$"--Mailbox:Port={_port}", $"--Mailbox:Interval={PollInterval}", .. settings]);
+        StartApiAsync(_clock, [$"--Mailbox:Port={Relay.Port}", $"--Mailbox:Interval={PollInterval}", .. settings]);
 
     /// <summary>Waits until the API has stored where it begins to read this mailbox.</summary>
     public Task WaitUntilConnectedAsync() =>
@@ -136,6 +140,7 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     {
         _imap.Dispose();
         await base.DisposeAsync();
+        Relay?.Dispose();
         if (_dovecot is not null)
         {
             _dovecot.Kill(entireProcessTree: true);
