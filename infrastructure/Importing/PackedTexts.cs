@@ -30,8 +30,12 @@ internal readonly record struct PackedTexts
     public int Count => (GetStart(0) / sizeof(int)) - 1;
 
     /// <summary>The text at an index, or an empty string if there is none.</summary>
-    public string this[int index] =>
-        index >= 0 && index < Count ? Encoding.UTF8.GetString(_bytes.AsSpan(GetStart(index)..GetStart(index + 1))) : "";
+    public string this[int index] => Encoding.UTF8.GetString(GetUtf8(index));
+
+    public int ByteCount => _bytes.Length;
+
+    public ReadOnlySpan<byte> GetUtf8(int index) =>
+        index >= 0 && index < Count ? _bytes.AsSpan(GetStart(index)..GetStart(index + 1)) : [];
 
     public ImmutableArray<string> Unpack()
     {

@@ -35,6 +35,9 @@ public sealed record SheetRow
 
     public bool HasEmail => _cells.Contains((byte)'@');
 
+    /// <summary>The memory that the cells take.</summary>
+    public int ByteCount => _cells.ByteCount + (Exact?.ByteCount ?? 0);
+
     internal bool HasNumberSign => _cells.Contains((byte)'#');
 
     private PackedTexts? Exact { get; init; }
@@ -44,4 +47,6 @@ public sealed record SheetRow
 
     /// <summary>Returns a cell with its inner white space and control characters.</summary>
     public string GetExactText(int column) => (Exact ?? _cells)[column - 1];
+
+    internal ReadOnlySpan<byte> GetUtf8(int column) => _cells.GetUtf8(column - 1);
 }

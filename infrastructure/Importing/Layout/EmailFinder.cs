@@ -16,8 +16,8 @@ internal static class EmailFinder
     public static int Find(IEnumerable<ColumnValues> addressColumns) =>
         addressColumns
             .Where(values => values.Words is { NamesAgent: false, Meaning: not > RowStatus.Valid })
-            .Where(values => values.Filled.Sum(value => value.Count) <= values.Filled.Count * MaxRowsPerAddress)
-            .MaxBy(values => values.Filled.Count)
+            .Where(values => values.FilledRowCount <= values.FilledValueCount * MaxRowsPerAddress)
+            .MaxBy(values => values.FilledValueCount)
             ?.Column
         ?? 0;
 

@@ -57,8 +57,8 @@ internal static class HolderFinder
         values is { Kind: ValueKind.Name or ValueKind.Text, IsMostlyFilled: true, ConsistsOfStatuses: false }
         && values.Words is { NamesAgent: false, Meaning: null }
         && !values.Words.Mentions(s_otherStems)
-        && values.Filled[0].Text.Any(char.IsLetter)
-        && !StatusWords.IsYesOrNo(values.Filled[0].Text);
+        && values.CommonFilled[0].Text.Any(char.IsLetter)
+        && !StatusWords.IsYesOrNo(values.CommonFilled[0].Text);
 
     private static int GetRank(ColumnValues values) =>
         s_ranks.TakeWhile(stems => !values.Words.Mentions(stems)).Count();

@@ -46,7 +46,7 @@ internal sealed class StatusColumn(
         var listed = ListValuesToAsk();
 
         // A file in which every row is plainly valid leaves nothing to decide.
-        var isSettled = values.All.TrueForAll(IsPlainlyValid);
+        var isSettled = values.ListAll().All(IsPlainlyValid);
         listed.ForEach(value => AskAbout(value, isSettled ? StatusChoices.Valid : null));
         var otherCount = values.RowCount - listed.Sum(value => value.Count);
         if (otherCount > 0)
@@ -115,14 +115,14 @@ internal sealed class StatusColumn(
 
     private List<CellValue> ListValuesToAsk()
     {
-        if (values.All.Count <= MaxListedValues)
+        if (values.ValueCount <= MaxListedValues)
         {
-            return values.All;
+            return [.. values.ListAll()];
         }
 
-        var frequent = values.All.Where(value =>
-            value.Text.Length == 0 || value.Count * MaxListedValues >= values.RowCount
-        );
+        var frequent = values
+            .ListAll()
+            .Where(value => value.Text.Length == 0 || value.Count * MaxListedValues >= values.RowCount);
         return [.. frequent.Union(values.Refusals).Take(MaxListedValues)];
     }
 }

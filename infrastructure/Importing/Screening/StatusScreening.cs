@@ -112,7 +112,7 @@ internal sealed class StatusScreening
             .Range(1, table.Headers.Length)
             .Except(table.Columns.Where(pair => !pair.Key.IsStatus).Select(pair => pair.Value))
             .Select(column => new ColumnValues(table.Headers[column - 1], table.Rows, column))
-            .Where(values => values.Filled.Count > 0);
+            .Where(values => values.FilledValueCount > 0);
 
     private static bool IsChosen(ImportTable table, ColumnValues values) =>
         table.Columns.ContainsValue(values.Column)
@@ -138,7 +138,9 @@ internal sealed class StatusScreening
             .ToHashSet(StringComparer.Ordinal);
         return refusals.Count == 0
             ? []
-            : values.All.Where(value => refusals.Contains(StatusColumn.GetValueQuestionId(values.Column, value.Text)));
+            : values
+                .ListAll()
+                .Where(value => refusals.Contains(StatusColumn.GetValueQuestionId(values.Column, value.Text)));
     }
 
     /// <summary>Returns whether a column of a shop's export could mark cancellations in an unknown language.</summary>
@@ -151,7 +153,7 @@ internal sealed class StatusScreening
         {
             _ when isRecognised => false,
             ValueKind.Text => values.HasFewValues,
-            ValueKind.Date => values.All.Exists(value => CellKinds.IsBlank(value.Text))
+            ValueKind.Date => values.HasCell(CellKinds.IsBlank)
                 && !_implied.Covers(values)
                 && !values.Words.Mentions(s_routineDateStems),
             _ => false,
@@ -211,7 +213,7 @@ internal sealed class StatusScreening
                 Translatable("Yes, “{name}”", values.Header)
             )),
         ];
-        var mayRefuse = columns.Exists(values => values.Splits || StatusWords.IsNo(values.Filled[0].Text));
+        var mayRefuse = columns.Exists(values => values.Splits || StatusWords.IsNo(values.CommonFilled[0].Text));
         var topic = Translatable("Columns that were not recognised");
         return new(QuestionList.CreateId("columns", shape), topic, text, columns[0].RowCount, answers)
         {
@@ -222,8 +224,10 @@ internal sealed class StatusScreening
 
     private string Describe(ColumnValues values)
     {
-        var examples = string.Join(", ", values.Filled.Take(MaxExamples).Select(Show));
-        return values.Filled.Count > MaxExamples ? $"{values.Header} ({examples}, …)" : $"{values.Header} ({examples})";
+        var examples = string.Join(", ", values.CommonFilled.Take(MaxExamples).Select(Show));
+        return values.FilledValueCount > MaxExamples
+            ? $"{values.Header} ({examples}, …)"
+            : $"{values.Header} ({examples})";
     }
 
     private StatusColumn Add(ColumnValues values)
