@@ -12,17 +12,18 @@ public static class RunningUndos
         return progress.Status is WorkStatus.Done ? null : progress;
     }
 
+    /// <inheritdoc cref="EnsureNoneAsync(ImmutableArray{Guid}, Func{Guid, IImportUndoGrain})"/>
+    public static Task EnsureNoneAsync(ImmutableArray<UndoableImport> imports, Func<Guid, IImportUndoGrain> getGrain) =>
+        EnsureNoneAsync(ImmutableArray.CreateRange(imports, import => import.Id), getGrain);
+
     /// <summary>Refuses a new import, because an undo would delete records that it reports as unchanged.</summary>
     /// <exception cref="ProblemException">One of the imports is being undone.</exception>
-    public static async Task EnsureNoneAsync(
-        ImmutableArray<UndoableImport> imports,
-        Func<Guid, IImportUndoGrain> getGrain
-    )
+    public static async Task EnsureNoneAsync(ImmutableArray<Guid> imports, Func<Guid, IImportUndoGrain> getGrain)
     {
         var running = await FanOut.RunAndCountAsync(
             imports,
             FanOut.DefaultLimit,
-            async import => await getGrain(import.Id).FindProgressAsync() is not null,
+            async import => await getGrain(import).FindProgressAsync() is not null,
             CancellationToken.None
         );
         if (running > 0)

@@ -26,7 +26,7 @@ internal sealed class MemberImportService(
     {
         // The preview shows the stored names and numbers of the members that the file changes or omits.
         await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync(PrintAudit.PreviewImport);
-        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken), Today);
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(table, cancellationToken), Today);
         return ToResult(table, plan);
     }
 
@@ -34,8 +34,9 @@ internal sealed class MemberImportService(
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table, IProgress<int>? progress)
     {
         Authorize(caller);
-        await RunningUndos.EnsureNoneAsync(await imports.ListAsync(CancellationToken.None), grains.GetMemberUndoGrain);
-        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(CancellationToken.None), Today);
+        var earlier = await imports.ListIdsAsync(CancellationToken.None);
+        await RunningUndos.EnsureNoneAsync(earlier, grains.GetMemberUndoGrain);
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(table, CancellationToken.None), Today);
         plan.Questions.ThrowIfOpen();
 
         await actions.RecordStartAsync(caller, PrintAudit.StartMemberImport, table.Rows.Count, about: "");

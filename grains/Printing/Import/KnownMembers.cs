@@ -13,5 +13,11 @@ public sealed record KnownMembers(
     /// <summary>The IDs of the members who have both numbers, and not from an import as far as is known.</summary>
     public IReadOnlySet<long> WithEnteredNumbers { get; init; } = ImmutableHashSet<long>.Empty;
 
+    /// <summary>The further members, whom the file cannot be about. They only count as absent.</summary>
+    public UnloadedMembers Unloaded { get; init; } = new(Count: 0, UnblockedCount: 0, UnusedCount: 0);
+
     public StoredTerms GetTerms(long member) => Terms.GetValueOrDefault(member, StoredTerms.None);
 }
+
+/// <summary>The numbers of the stored members that were not loaded for a plan.</summary>
+public sealed record UnloadedMembers(int Count, int UnblockedCount, int UnusedCount);

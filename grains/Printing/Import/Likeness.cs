@@ -32,6 +32,34 @@ internal static class Likeness
             MinNumberLength
         );
 
+    /// <summary>Returns a number and all that are a slip from it, without leading zeros.</summary>
+    public static IEnumerable<string> ListSimilarNumbers(string number)
+    {
+        const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+        return ListSlips().Prepend(number).Select(similar => similar.TrimStart('0'));
+
+        IEnumerable<string> ListSlips()
+        {
+            for (var index = 0; index <= number.Length; index++)
+            {
+                var before = number[..index];
+                var rest = number[index..];
+                var after = rest.Length > 0 ? rest[1..] : "";
+                yield return before + after;
+                if (rest.Length > 1)
+                {
+                    yield return $"{before}{rest[1]}{rest[0]}{rest[2..]}";
+                }
+
+                foreach (var character in Alphabet)
+                {
+                    yield return $"{before}{character}{rest}";
+                    yield return $"{before}{character}{after}";
+                }
+            }
+        }
+    }
+
     public static bool HasAllWords(string name, string part) =>
         !GetWords(part).Except(GetWords(name), StringComparer.Ordinal).Any();
 

@@ -7,8 +7,12 @@ internal static class MemberChangeUnits
     /// <summary>Sets <see cref="MemberChange.Unit"/>, and orders the changes by it.</summary>
     public static List<MemberChange> Assign(IReadOnlyList<MemberChange> changes)
     {
-        var givers = changes.ToLookup(change => change.Old?.StudentNumber, StringComparer.Ordinal);
-        var takers = changes.ToLookup(change => change.New?.StudentNumber, StringComparer.Ordinal);
+        var givers = changes
+            .Where(change => change.Old?.StudentNumber is { } number && number != change.New?.StudentNumber)
+            .ToLookup(change => change.Old?.StudentNumber, StringComparer.Ordinal);
+        var takers = changes
+            .Where(change => givers.Contains(change.New?.StudentNumber))
+            .ToLookup(change => change.New?.StudentNumber, StringComparer.Ordinal);
         var seen = new HashSet<MemberChange>(ReferenceEqualityComparer.Instance);
         var assigned = new List<MemberChange>(changes.Count);
         var pending = new Queue<MemberChange>();

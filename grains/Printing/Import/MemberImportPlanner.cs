@@ -51,17 +51,18 @@ public static class MemberImportPlanner
         }
 
         numbers.KeepEnteredNumbers(members, replaced);
+        var sharedTerms = new SharedValues<StoredTerms>();
         var termsByLine = members.Keys.ToDictionary(
             line => line,
-            line => reader.Apply(sources[line], GetOldTerms(line))
+            line => sharedTerms.Get(reader.Apply(sources[line], GetOldTerms(line)))
         );
         var listed = replaced.ToDictionary(
             match => match.Value.Id,
             match => new PlannedMember(members[match.Key], termsByLine[match.Key])
         );
         var matches = rows.ConvertAll(Match);
-        var review = new MembershipReview(questions, [.. known.Terms.Keys.Where(IsBlocked)], known.Unused);
-        review.Ask(known.Members, matches);
+        var review = new MembershipReview(questions, [.. known.Terms.Keys.Where(IsBlocked)], known);
+        review.Ask(matches);
 
         var added = members
             .Where(row => !replaced.ContainsKey(row.Key))

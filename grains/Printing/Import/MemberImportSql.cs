@@ -13,6 +13,12 @@ internal static class MemberImportSql
               > (SELECT place FROM print_import WHERE id = item.import_id)))
         """;
 
+    /// <summary>Selects the members for whom <see cref="IsUnused"/> is false.</summary>
+    public const string SelectUsed = """
+        SELECT member FROM print_file_expiry WHERE member IS NOT NULL
+        UNION SELECT member FROM print_fact WHERE member IS NOT NULL UNION SELECT member FROM print_printer
+        """;
+
     /// <summary>
     /// Selects the units of the journal that can be undone, with their sizes. A unit is kept if one of its members was
     /// decided about since, was added and is now in use, or had a number that now belongs to someone else.

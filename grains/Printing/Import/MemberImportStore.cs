@@ -16,31 +16,14 @@ public sealed class MemberImportStore(
     private const int MaxListed = 1_000;
     private const int MaxUndoAttempts = 3;
 
-    public async Task<KnownMembers> LoadKnownAsync(CancellationToken cancellationToken)
-    {
-        var unused = await tables.ListAsync<long>(
-            $"SELECT id FROM print_member WHERE {MemberImportSql.IsUnused("print_member.id")}",
-            parameters: null,
-            cancellationToken
-        );
-        var entered = await tables.ListAsync<long>(
-            """
-            SELECT id FROM print_member
-            WHERE NOT has_imported_numbers AND union_number IS NOT NULL AND student_number IS NOT NULL
-            """,
-            parameters: null,
-            cancellationToken
-        );
-        return new KnownMembers(
-            await members.ListAllAsync(cancellationToken),
-            await quotas.ListTermsAsync(cancellationToken),
-            unused.ToHashSet(),
-            await groups.ListNamesAsync(cancellationToken)
-        )
-        {
-            WithEnteredNumbers = entered.ToHashSet(),
-        };
-    }
+    private KnownMemberLoader Loader => new(tables, members, quotas, groups);
+
+    /// <summary>Returns the members that the plan for a file needs.</summary>
+    public Task<KnownMembers> LoadKnownAsync(ImportTable table, CancellationToken cancellationToken) =>
+        Loader.LoadAsync(table, cancellationToken);
+
+    public Task<KnownMembers> LoadKnownAsync(CancellationToken cancellationToken) =>
+        Loader.LoadAllAsync(cancellationToken);
 
     /// <summary>Saves a plan. After an interruption, a new plan for the same file contains the rest.</summary>
     /// <param name="onSaved">Receives the number of changes saved so far, after each batch.</param>
@@ -75,7 +58,9 @@ public sealed class MemberImportStore(
             {
                 total = plan.Changes.Count,
                 listed = plan.ListedIds.Count,
-                rows = ColumnTypes.ToJson(plan.Changes.Select(change => new { change.Member })),
+                rows = ColumnTypes.ToJson(
+                    plan.Changes.Where(change => change.Member is not null).Select(change => new { change.Member })
+                ),
             },
             cancellationToken
         );
@@ -103,6 +88,14 @@ public sealed class MemberImportStore(
             ) AS undoable ON undoable.import_id = print_import.id
             ORDER BY place DESC LIMIT @MaxListed
             """,
+            new { MaxListed },
+            cancellationToken
+        );
+
+    /// <summary>Returns the latest 1,000 imports that are not undone. It does not read their journal.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListIdsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<Guid>(
+            "SELECT id FROM print_import WHERE saved > 0 ORDER BY place DESC LIMIT @MaxListed",
             new { MaxListed },
             cancellationToken
         );

@@ -6,7 +6,12 @@ namespace Actors.Printing;
 internal sealed class MemberNumbers
 {
     private readonly Func<PrintOwner, string?> _getNumber;
-    private readonly ILookup<string?, PrintOwner> _byNumber;
+
+    /// <summary>The first member with each normalised number.</summary>
+    private readonly Dictionary<string, PrintOwner> _byNumber = new(StringComparer.Ordinal);
+
+    /// <summary>The further members with such a number, which are rare.</summary>
+    private readonly ILookup<string, PrintOwner> _twins;
 
     /// <summary>The stored numbers such as 204511.0, with which no member can sign in, by their digits.</summary>
     private readonly ILookup<string?, string> _formatted;
@@ -15,7 +20,16 @@ internal sealed class MemberNumbers
     {
         _getNumber = getNumber;
         All = members.Select(getNumber).OfType<string>();
-        _byNumber = members.ToLookup(old => MemberDirectory.NormalizeNumber(getNumber(old)), StringComparer.Ordinal);
+        var twins = new List<(string Key, PrintOwner Member)>();
+        foreach (var member in members)
+        {
+            if (MemberDirectory.NormalizeNumber(getNumber(member)) is { } key && !_byNumber.TryAdd(key, member))
+            {
+                twins.Add((key, member));
+            }
+        }
+
+        _twins = twins.ToLookup(twin => twin.Key, twin => twin.Member, StringComparer.Ordinal);
         _formatted = FormattedNumbers
             .FindFormatted(All)
             .ToLookup(pair => MemberDirectory.NormalizeNumber(pair.Key), pair => pair.Value, StringComparer.Ordinal);
@@ -33,7 +47,13 @@ internal sealed class MemberNumbers
     /// <summary>Treats 7 as 007. If print-api's route stored both, the surname decides, then the spelling.</summary>
     private PrintOwner? Match(string? number, string surname)
     {
-        var similar = number is null ? [] : _byNumber[MemberDirectory.NormalizeNumber(number)].ToList();
-        return similar.MaxBy(old => (NameKey.AreSame(old.Surname, surname), _getNumber(old) == number));
+        if (MemberDirectory.NormalizeNumber(number) is not { } key || !_byNumber.TryGetValue(key, out var first))
+        {
+            return null;
+        }
+
+        return _twins.Contains(key)
+            ? _twins[key].Prepend(first).MaxBy(old => (NameKey.AreSame(old.Surname, surname), _getNumber(old) == number))
+            : first;
     }
 }

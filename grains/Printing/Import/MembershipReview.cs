@@ -8,11 +8,12 @@ namespace Actors.Printing;
 /// any. The review also offers to remove unused members who are not in the file. Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
-/// <param name="unused">The IDs of the members who have no files, prints or personal printers.</param>
-internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked, IReadOnlySet<long> unused)
+internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked, KnownMembers known)
 {
+    public const int MaxNames = 20;
+
+    private const string AbsentId = "absent";
     private const string UnusedId = "unused";
-    private const int MaxNames = 20;
 
     private static readonly ImportChoice s_keep = new("keep", Translatable("Change nothing"));
     private static readonly ImportChoice s_block = new(
@@ -37,20 +38,24 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
     public static bool IsRemoval(ImportQuestion question) =>
         question.Id == UnusedId && question.Answer == s_remove.Value;
 
+    /// <summary>Returns whether an answer blocks or removes the members who are not in the file.</summary>
+    public static bool ChangesAbsentMembers(ImportTable table) =>
+        table.Answers.Contains(AbsentId, s_block.Value) || table.Answers.Contains(UnusedId, s_remove.Value);
+
     /// <param name="rows">The rows of the file, each with the existing member whom it is about.</param>
-    public void Ask(IEnumerable<PrintOwner> known, IReadOnlyList<(ImportRow Row, PrintOwner? Member)> rows)
+    public void Ask(IReadOnlyList<(ImportRow Row, PrintOwner? Member)> rows)
     {
         _listed.UnionWith(MembersOf(row => row.Outcome is not ImportOutcome.Skipped));
         var leftOut = MembersOf(row => row.Outcome is ImportOutcome.Skipped).Except(_listed).ToList();
         var absent = known
-            .Except(_listed)
+            .Members.Where(member => !_listed.Contains(member))
             .Except(leftOut)
             .Where(member => !SampleIds.IsSample(member.UnionNumber))
             .ToList();
         Absent.UnionWith(absent.Select(member => member.Id));
         AskAbout("leftOut", leftOut, s_block, names => Translatable("Members whose rows are left out: {names}", names));
-        AskAbout("absent", absent, s_block, names => Translatable("Members who are not in the file: {names}", names));
-        AskAboutUnused(absent.FindAll(member => unused.Contains(member.Id)));
+        AskAbout(AbsentId, absent, s_block, names => Translatable("Members who are not in the file: {names}", names));
+        AskAboutUnused(absent.FindAll(member => known.Unused.Contains(member.Id)));
         AskAbout("blocked", MembersOf(IsImported), s_unblock, names =>
             Translatable("Blocked members who are in the file: {names}", names)
         );
@@ -143,9 +148,16 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
             return false;
         }
 
+        var unloadedCount = id switch
+        {
+            AbsentId => known.Unloaded.UnblockedCount,
+            UnusedId => known.Unloaded.UnusedCount,
+            _ => 0,
+        };
+        var count = members.Count + unloadedCount;
         var names = string.Join(", ", members.Take(MaxNames).Select(member => member.Surname));
-        var text = getText(members.Count > MaxNames ? $"{names}, …" : names);
-        var question = new ImportQuestion(id, Translatable("Who may print?"), text, members.Count, [s_keep, change]);
+        var text = getText(count > MaxNames ? $"{names}, …" : names);
+        var question = new ImportQuestion(id, Translatable("Who may print?"), text, count, [s_keep, change]);
         return questions.Ask(question with { Answer = s_keep.Value }) == change.Value;
     }
 }

@@ -28,15 +28,14 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
         }
 
         var bySurname = absent.ToLookup(member => NameKey.From(member.Surname), StringComparer.Ordinal);
-        var bySlipKey = absent
-            .SelectMany(member => Likeness.ListSlipKeys(member.Surname), (member, key) => (Key: key, Member: member))
-            .ToLookup(pair => pair.Key, pair => pair.Member);
+        var slips = new SurnameSlips(absent);
         var paired = new HashSet<long>();
         var pairedLines = new HashSet<int>();
         var similar = Pair(HasSimilarNumbers);
 
         // In a file of newcomers, a namesake with the next number is more likely a relative.
-        var isWholeList = (known.Members.Count - absent.Count + similar.Count) * 2 > known.Members.Count;
+        var listedCount = known.Members.Count - absent.Count + similar.Count;
+        var isWholeList = listedCount * 2 > known.Members.Count + known.Unloaded.Count;
         var unlike = isWholeList ? Pair((_, _) => true) : [];
 
         var renumbered = new Dictionary<int, PrintOwner>();
@@ -70,7 +69,7 @@ internal sealed class NumberReview(KnownMembers known, QuestionList questions)
         {
             var exact = PairWith(ListNamesakes, fits);
             var mistyped = PairWith(
-                (_, row) => Likeness.ListSlipKeys(row.Surname).SelectMany(key => bySlipKey[key]),
+                (_, row) => slips.List(row.Surname),
                 (member, row) => Likeness.IsMistypedSurname(member.Surname, row.Surname) && fits(member, row)
             );
             return [.. exact.Concat(mistyped).OrderBy(candidate => candidate.Line)];

@@ -460,6 +460,12 @@ public sealed class MemberDirectory(Tables tables, QuotaStore quotas, TimeProvid
             return null;
         }
 
+        // An import normalises each number many times, so the usual one is not copied.
+        if (number.All(char.IsAsciiLetterOrDigit))
+        {
+            return number.TrimStart('0');
+        }
+
         var significant = TypedCode
             .Normalize(number)
             .Where(character =>

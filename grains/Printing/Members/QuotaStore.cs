@@ -113,12 +113,18 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Returns the terms of the members who have any, by member ID.</summary>
-    internal async Task<Dictionary<long, StoredTerms>> ListTermsAsync(CancellationToken cancellationToken)
+    /// <summary>Returns the terms of those of the members who have any, by member ID.</summary>
+    internal async Task<Dictionary<long, StoredTerms>> ListTermsAsync(
+        IEnumerable<long> members,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await tables.ListAsync<TermsRow>(
-            "SELECT member, sheets, daily_sheets, group_id, last_day, as_imported FROM print_limit",
-            parameters: null,
+            $"""
+            SELECT member, sheets, daily_sheets, group_id, last_day, as_imported FROM print_limit
+            WHERE member IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})
+            """,
+            new { rows = JsonSerializer.Serialize(members.Select(id => new { id })) },
             cancellationToken
         );
         return rows.ToDictionary(

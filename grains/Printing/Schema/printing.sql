@@ -22,6 +22,9 @@ CREATE INDEX print_member_used ON print_member (used_at);
 -- MemberDirectory looks numbers up without spaces, hyphens and leading zeros.
 CREATE INDEX print_member_union_key ON print_member (ltrim(replace(replace(union_number, ' ', ''), '-', ''), '0'));
 CREATE INDEX print_member_student_key ON print_member (ltrim(replace(replace(student_number, ' ', ''), '-', ''), '0'));
+-- An import of a few rows must know all numbers that may have a spreadsheet's format. See KnownMemberLoader.
+CREATE INDEX print_member_marked ON print_member (id) WHERE
+  ltrim(coalesce(union_number, '') || coalesce(student_number, ''), '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-') <> '';
 
 -- Deleted members whose erasure is not finished. The erasure needs these values to find their copies.
 CREATE TABLE print_deleted_member (
@@ -103,6 +106,7 @@ CREATE TABLE print_limit (
   as_imported  text
 );
 
+CREATE INDEX print_limit_blocked ON print_limit (member) WHERE sheets = 0;
 CREATE INDEX print_limit_group ON print_limit (group_id) WHERE group_id IS NOT NULL;
 
 -- The monthly limit of members without their own, in one row with the ID 1. It overrides Print:MonthlySheets.

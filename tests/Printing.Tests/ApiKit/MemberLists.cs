@@ -13,20 +13,28 @@ internal static class MemberLists
         params string[] answers
     )
     {
+        var table = CreateTable(rows, answers);
+        return Plan(table, await imports.LoadKnownAsync(table, TestContext.Current.CancellationToken));
+    }
+
+    public static MemberImportPlan Plan(ImportTable table, KnownMembers known) =>
+        MemberImportPlanner.Plan(table, known, today: new(2027, 1, 15));
+
+    /// <inheritdoc cref="PlanAsync" path="/param"/>
+    public static ImportTable CreateTable(string rows, params string[] answers)
+    {
         var hasHeader = rows.StartsWith("surname;", StringComparison.Ordinal);
         var lines = (hasHeader ? rows : $"surname;union_number;student_number {rows}").Split(' ');
         var sheet = new Sheet(
             "Members",
             [.. lines.Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]))]
         );
-        var table = ImportTable.FromBestSheet([sheet], MemberColumns.All, headerLine: 1) with
+        return ImportTable.FromBestSheet([sheet], MemberColumns.All, headerLine: 1) with
         {
             Answers = answers
                 .Select(answer => answer.Split(':'))
                 .ToImmutableDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal),
         };
-        var known = await imports.LoadKnownAsync(TestContext.Current.CancellationToken);
-        return MemberImportPlanner.Plan(table, known, today: new(2027, 1, 15));
     }
 
     public static async Task<Guid> ImportAsync(this MemberImportStore imports, string rows, params string[] answers)

@@ -24,6 +24,52 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
         Assert.Contains("“The same person”", $"{Assert.Single(plan.Rows).Problem}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("NEW;777777;")]
+    [InlineData("VELD;400;5400 VELD;0450;5451")]
+    [InlineData("AUBRY;90412;")]
+    [InlineData("AUBRI;9041;")]
+    [InlineData("AUBRY;;90421")]
+    [InlineData("BLANC;204511;")]
+    [InlineData("VELD;480.0;")]
+    [InlineData("STRANGER;499;")]
+    [InlineData("VELD;1;5001 VELD;2;5002")]
+    public async Task Plan_OfAFewRows_LoadsFewMembers_AndIsThatOfAll(string rows)
+    {
+        var list = $"{MemberLists.CreateRows(1_000, number => 5_000 + number)} AUBRY;90421;";
+        await Imports.ImportAsync($"{list} GONE;31111; LEFT;32222;");
+        await Imports.ImportAsync(list, "absent:block");
+        await Members.AddAsync(new("BLANC", "204511.0", StudentNumber: null), Cancellation);
+        await UploadAsync((await Members.ListAllAsync(Cancellation))[700]);
+        var table = MemberLists.CreateTable(rows);
+
+        var few = await Imports.LoadKnownAsync(table, Cancellation);
+
+        Assert.InRange(few.Members.Count, 1, 300);
+        Assert.Equal(Describe(await Imports.LoadKnownAsync(Cancellation)), Describe(few));
+
+        List<string> Describe(KnownMembers known)
+        {
+            var plan = MemberLists.Plan(table, known);
+            return
+            [
+                .. plan.Rows.Select(row => $"{row.Outcome} {row.Problem} {string.Join(' ', row.Warnings)}"),
+                .. plan.Questions.Select(asked => $"{asked.Id} {asked.Count} {asked.Text} {asked.Suggestion}"),
+                .. plan.Changes.Select(change => $"{change.Member} {change.Old} {change.New} {change.NewTerms}"),
+            ];
+        }
+    }
+
+    [Fact]
+    public async Task Import_OfAFewRows_ThatBlocksTheAbsent_ReachesAllMembers()
+    {
+        await Imports.ImportAsync(MemberLists.CreateRows(300, number => 5_000 + number));
+
+        var plan = await Imports.PlanAsync("VELD;1;5001", "absent:block");
+
+        Assert.Equal(299, plan.BlockedWithoutRow);
+    }
+
     [Fact]
     public async Task Import_WithNumbersThatASpreadsheetFormatted_AddsNoTwin()
     {

@@ -229,7 +229,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 
         var usage = await quotas.ListUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
         Assert.Equal([0, 10, 10], usage.Select(month => month.GetMonthlyLimit(options)));
-        var terms = await quotas.ListTermsAsync(Cancellation);
+        var terms = await quotas.ListTermsAsync([1, 2], Cancellation);
         Assert.Equal((0, MemberTerms.None), (terms[1].Values.Monthly, terms[2].Values));
         Assert.Equal(new(Monthly: 10), await quotas.ReadGeneralLimitAsync(Cancellation));
 
