@@ -29,7 +29,7 @@ internal sealed class CancellableStream(Stream source, long maxBytesRead, Cancel
         cancellationToken.ThrowIfCancellationRequested();
         var read = source.Read(buffer);
         _bytesRead += read;
-        SheetReader.EnsureWithinLimit(_bytesRead <= maxBytesRead);
+        SheetReader.EnsureWithinLimit(_bytesRead <= maxBytesRead, WorkbookLimits.TooComplex);
         return read;
     }
 

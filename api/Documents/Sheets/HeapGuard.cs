@@ -14,16 +14,17 @@ internal sealed class HeapGuard
 
     private readonly long _heapLimit = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
+    /// <param name="neededBytes">What is about to be allocated.</param>
     /// <exception cref="InsufficientMemoryException">The heap is nearly full.</exception>
-    public void EnsureHeadroom()
+    public void EnsureHeadroom(long neededBytes = 0)
     {
-        if (GC.GetTotalMemory(forceFullCollection: false) <= _heapLimit * CollectionShare)
+        if (GC.GetTotalMemory(forceFullCollection: false) + neededBytes <= _heapLimit * CollectionShare)
         {
             return;
         }
 
         GC.Collect();
-        var used = GC.GetTotalMemory(forceFullCollection: false);
+        var used = GC.GetTotalMemory(forceFullCollection: false) + neededBytes;
         if (used > _heapLimit * MaxUsedShare)
         {
 #pragma warning disable MA0012 // This is the exception for a check that is made before allocating, as in MemoryFailPoint.

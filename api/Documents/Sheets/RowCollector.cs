@@ -9,7 +9,7 @@ internal sealed partial class RowCollector(CancellationToken cancellationToken)
 {
     public const int MaxColumns = 1_024;
     public const int MaxCells = 6_000_000;
-    private const int MaxCharacters = 2 * SheetReader.MaxBytes;
+    public const int MaxCharacters = 2 * SheetReader.MaxBytes;
 
     public static readonly LocalizableText TooManyColumns = TranslatablePlural(
         "The file has more than {count} column. Remove those that you do not need.",
@@ -23,7 +23,7 @@ internal sealed partial class RowCollector(CancellationToken cancellationToken)
         SheetLimits.MaxRows
     );
 
-    private static readonly LocalizableText s_tooMuchText = Translatable(
+    public static readonly LocalizableText TooMuchText = Translatable(
         "The file has more than {cells} million cells or {characters} million characters. Split it, or remove the "
             + "columns and sheets that you do not need.",
         MaxCells / 1_000_000,
@@ -39,7 +39,7 @@ internal sealed partial class RowCollector(CancellationToken cancellationToken)
         cancellationToken.ThrowIfCancellationRequested();
         _heap.EnsureHeadroom();
         _totals.Characters += cells.Sum(cell => (long)cell.Length);
-        SheetReader.EnsureWithinLimit(_totals.Characters <= MaxCharacters, s_tooMuchText);
+        SheetReader.EnsureWithinLimit(_totals.Characters <= MaxCharacters, TooMuchText);
 
         // An oversized cell refuses only its row. It is cut off, so that the row can still be shown and exported.
         var isOversized = Array.Exists(cells, cell => cell.Length > SheetLimits.MaxCellLength);
@@ -63,7 +63,7 @@ internal sealed partial class RowCollector(CancellationToken cancellationToken)
 
         // Count empty rows too. The limit on this count is high, because a formatted sheet can have a million of them.
         _totals.Lines++;
-        SheetReader.EnsureWithinLimit(_totals.Cells <= MaxCells, s_tooMuchText);
+        SheetReader.EnsureWithinLimit(_totals.Cells <= MaxCells, TooMuchText);
         SheetReader.EnsureWithinLimit(
             _totals.Lines <= 2 * Workbook.MaxRows && rows.Count <= SheetLimits.MaxRows + SheetLimits.MaxHeaderLine,
             s_tooManyRows

@@ -67,7 +67,9 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
         catch (Exception exception) when (exception is not SheetException && Failures.IsCausedByInvalidItem(exception))
         {
             // CsvHelper and ExcelDataReader throw many exception types for a damaged file.
-            throw new SheetException(exception is RecordTooLongException ? SheetError.TooLarge : SheetError.Unreadable);
+            throw exception is RecordTooLongException
+                ? new SheetException(SheetError.TooLarge, WorkbookLimits.TooComplex)
+                : new SheetException(SheetError.Unreadable);
         }
     }
 
@@ -95,6 +97,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     private List<Sheet> ReadXlsx(Stream file)
     {
         var scan = WorkbookInspector.Inspect(file);
+        new HeapGuard().EnsureHeadroom(scan.SharedStringBytes);
         using var book = ExcelReaderFactory.CreateOpenXmlReader(file);
         return ReadSheets(book, scan.FindOutline);
     }
@@ -162,11 +165,15 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
         new(
             SheetError.TooLarge,
             Translatable(
-                "The sheet “{name}” extends to row {row} and column {column}, which is too large. Delete any "
-                    + "cells outside the table, or copy the table into a new workbook.",
+                "The sheet “{name}” extends to row {row} and column {column}. The limits are {rows} rows, {columns} "
+                    + "columns and {cells} million cells, including empty ones. Delete any cells outside the table, "
+                    + "or copy the table into a new workbook.",
                 ColumnText.Truncate(sheet),
                 row,
-                column
+                column,
+                MaxRowNumber,
+                RowCollector.MaxColumns,
+                MaxVisitedCells / 1_000_000
             )
         );
 
@@ -209,8 +216,9 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     }
 
     /// <summary>Throws <see cref="SheetError.TooLarge"/> unless the condition holds.</summary>
+    /// <param name="detail">Names the limit, and says what to do.</param>
     /// <exception cref="SheetException">A limit is exceeded.</exception>
-    public static void EnsureWithinLimit(bool isWithinLimit, LocalizableText? detail = null)
+    public static void EnsureWithinLimit(bool isWithinLimit, LocalizableText detail)
     {
         if (!isWithinLimit)
         {

@@ -15,8 +15,12 @@ internal sealed partial class WorkbookInspector
     private const string RelationshipsNamespace = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private const string StrictRelationshipsNamespace = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private const string WorkbookZipEntry = "xl/workbook.xml";
-    private const int MaxUnpackedBytes = 128 << 20;
-    public const int MaxSheets = 30;
+
+    /// <summary>A cell takes about 50 bytes of XML, so this leaves room for <see cref="RowCollector.MaxCells"/>.</summary>
+    private const int MaxUnpackedBytes = 320 << 20;
+
+    /// <summary>The memory that a shared string takes besides its characters.</summary>
+    private const int SharedStringOverheadBytes = 40;
 
     /// <summary>The highest column number in an XLSX worksheet. Excel calls this column XFD (ECMA-376).</summary>
     private const int MaxColumn = 16_384;
@@ -34,12 +38,7 @@ internal sealed partial class WorkbookInspector
     /// Limits the time that ExcelDataReader spends on rich text, measured in characters copied. At each change of
     /// formatting within a cell, the library copies all of the cell's preceding text, so the cost is quadratic.
     /// </summary>
-    private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
-
-    /// <summary>
-    /// The maximum total number of styles, column widths and merged ranges. ExcelDataReader keeps them all in memory.
-    /// </summary>
-    public const int MaxFormats = 500_000;
+    private const long MaxCopiedCharacters = 256 << 20;
 
     private readonly List<string> _sheetIds = [];
     private readonly Dictionary<string, string> _zipEntriesById = new(StringComparer.Ordinal);
@@ -52,11 +51,18 @@ internal sealed partial class WorkbookInspector
     private bool _isInFormula;
     private long _textLength;
     private long _copiedCharacters;
+    private long _sharedStringCount;
+    private long _sharedCharacters;
+    private bool _isInSharedStrings;
     private long _rowNumber;
     private int _columnNumber;
     private int _cellsInRow;
 
     private WorkbookInspector() { }
+
+    /// <summary>The memory that ExcelDataReader takes for the shared strings when it opens the workbook.</summary>
+    public long SharedStringBytes =>
+        (_sharedCharacters * sizeof(char)) + (_sharedStringCount * SharedStringOverheadBytes);
 
     /// <summary>Scans a workbook and enforces the limits.</summary>
     /// <exception cref="SheetException">The workbook exceeds a limit, or cannot be inspected.</exception>
@@ -68,8 +74,14 @@ internal sealed partial class WorkbookInspector
         var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, AlwaysAllowedUnpackedBytes, MaxUnpackedBytes);
 
         // The declared lengths can be trusted, because ZipArchive never unpacks more than an entry declares.
-        SheetReader.EnsureWithinLimit(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
-        SheetReader.EnsureWithinLimit(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
+        SheetReader.EnsureWithinLimit(
+            zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes)
+                && zip.Entries.Sum(entry => entry.Length) <= allowedBytes,
+            Translatable(
+                "The workbook unpacks to more than {max} MB, the limit for a file of its size. Save the table as CSV.",
+                allowedBytes >> 20
+            )
+        );
 
         // Scan every zip entry, because a worksheet can be stored under any name. Worksheets refer to the styles and
         // the shared strings, so those come first.
@@ -84,7 +96,8 @@ internal sealed partial class WorkbookInspector
         // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
         // checks above count it only once.
         var parts = scan._sheetIds.Select(scan._zipEntriesById.GetValueOrDefault).OfType<string>().ToList();
-        SheetReader.EnsureWithinLimit(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
+        var distinctCount = parts.Distinct(StringComparer.OrdinalIgnoreCase).Count();
+        SheetReader.EnsureWithinLimit(distinctCount == parts.Count, WorkbookLimits.TooComplex);
         return scan;
     }
 
@@ -115,6 +128,7 @@ internal sealed partial class WorkbookInspector
                 return;
             }
 
+            _isInSharedStrings = xml.LocalName is "sst";
             while (xml.Read())
             {
                 limited.EndRecord();
@@ -138,9 +152,7 @@ internal sealed partial class WorkbookInspector
                 }
                 else if (_isInTextElement)
                 {
-                    _textLength += xml.Value.Length;
-                    _copiedCharacters += _textLength;
-                    SheetReader.EnsureWithinLimit(_copiedCharacters <= MaxCopiedCharacters);
+                    CountText(xml.Value.Length);
                 }
             }
 
@@ -153,26 +165,37 @@ internal sealed partial class WorkbookInspector
         }
     }
 
+    private void CountText(int length)
+    {
+        _textLength += length;
+        _copiedCharacters += _textLength;
+        _sharedCharacters += _isInSharedStrings ? length : 0;
+        SheetReader.EnsureWithinLimit(_copiedCharacters <= MaxCopiedCharacters, WorkbookLimits.TooComplex);
+        SheetReader.EnsureWithinLimit(_sharedCharacters <= RowCollector.MaxCharacters, RowCollector.TooMuchText);
+    }
+
     private void InspectElement(XmlReader xml)
     {
-        SheetReader.EnsureWithinLimit(xml.Depth <= MaxDepth);
+        SheetReader.EnsureWithinLimit(xml.Depth <= MaxDepth, WorkbookLimits.TooComplex);
         switch (xml.LocalName)
         {
             case "sheet" when IsCurrentZipEntry(WorkbookZipEntry):
                 var id = xml.GetAttribute("id", RelationshipsNamespace)
                     ?? xml.GetAttribute("id", StrictRelationshipsNamespace);
                 _sheetIds.Add(id ?? "");
-                SheetReader.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
+                WorkbookLimits.CheckSheets(_sheetIds.Count);
                 break;
             case "Relationship":
                 InspectRelationship(xml);
                 break;
             case "xf" or "font" or "numFmt" or "col" or "mergeCell":
                 _formatCount++;
-                SheetReader.EnsureWithinLimit(_formatCount <= MaxFormats);
+                WorkbookLimits.CheckFormats(_formatCount);
                 break;
             case "si" when IsSpreadsheetElement(xml, depth: 1):
                 _textLength = 0;
+                _sharedStringCount++;
+                WorkbookLimits.CheckSharedStrings(_sharedStringCount);
                 break;
             case "t":
                 _isInTextElement = !xml.IsEmptyElement;
@@ -265,7 +288,7 @@ internal sealed partial class WorkbookInspector
     {
         _columnNumber = ParseColumn(reference?.ToUpperInvariant()) ?? _columnNumber + 1;
         _cellsInRow++;
-        SheetReader.EnsureWithinLimit(_columnNumber <= MaxColumn && _cellsInRow <= MaxColumn);
+        SheetReader.EnsureWithinLimit(Math.Max(_columnNumber, _cellsInRow) <= MaxColumn, RowCollector.TooManyColumns);
     }
 
     /// <summary>

@@ -10,7 +10,6 @@ namespace Actors.Api.Importing;
 internal sealed class XlsInspector
 {
     private const int RecordHeaderBytes = 4;
-    private const int MaxSharedStrings = 2_000_000;
 
     private const int Formula = 0x06;
     private const int EndOfFile = 0x0A;
@@ -58,7 +57,8 @@ internal sealed class XlsInspector
         }
 
         // A sheet must start at a record that was inspected, and must not be read several times.
-        SheetReader.EnsureWithinLimit(scan._sheetOffsets.Distinct().Count() == scan._sheetOffsets.Count);
+        var distinctCount = scan._sheetOffsets.Distinct().Count();
+        SheetReader.EnsureWithinLimit(distinctCount == scan._sheetOffsets.Count, WorkbookLimits.TooComplex);
         return
         [
             .. scan._sheetOffsets.Select(sheet =>
@@ -84,10 +84,10 @@ internal sealed class XlsInspector
                 break;
             case BoundSheet when record[5] == 0:
                 _sheetOffsets.Add(BinaryPrimitives.ReadInt32LittleEndian(record));
-                SheetReader.EnsureWithinLimit(_sheetOffsets.Count <= WorkbookInspector.MaxSheets);
+                WorkbookLimits.CheckSheets(_sheetOffsets.Count);
                 break;
             case SharedStrings:
-                SheetReader.EnsureWithinLimit(BinaryPrimitives.ReadUInt32LittleEndian(record[4..]) <= MaxSharedStrings);
+                WorkbookLimits.CheckSharedStrings(BinaryPrimitives.ReadUInt32LittleEndian(record[4..]));
                 break;
             case Font:
                 _isFontStruck.Add((record[2] & 0x08) != 0);
@@ -130,7 +130,7 @@ internal sealed class XlsInspector
     private void CountFormats(int count)
     {
         _formatCount += count;
-        SheetReader.EnsureWithinLimit(_formatCount <= WorkbookInspector.MaxFormats);
+        WorkbookLimits.CheckFormats(_formatCount);
     }
 
     private void AddCell(ReadOnlySpan<byte> record, int lastColumn)

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Actors.Api.Https;
+using Actors.Api.Importing;
 using Actors.Api.Operations;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Features;
@@ -80,6 +81,7 @@ public static partial class HttpPipeline
         services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
         services.AddCors();
         services.AddSingleton<BodyBudget>();
+        services.AddSingleton(_ => ImportBudget.ForHeap());
         services.AddSingleton<PublicUrlProvider>();
         services.AddLocalHttps();
         services.AddHostedService<StartupAnnouncer>();

@@ -21,13 +21,13 @@ public static class ImportEndpoints
     )
     {
         ProblemException.ThrowIfInvalid(query);
-        if (http.Request.ContentLength > ImportFile.MaxBytes)
-        {
-            throw new ProblemException(ImportFile.TooLarge);
-        }
+        ImportFile.EnsureWithinSize(http.Request.ContentLength);
 
+        var budget = http.RequestServices.GetRequiredService<ImportBudget>();
+        var reservation = new ImportReservation(budget, QueueCaller.ForRequest(http));
+        http.Response.RegisterForDispose(reservation);
         var sheets = await ImportFile.ReadAsync(
-            QueueCaller.ForRequest(http),
+            reservation,
             http.Request.Body,
             RequestBodies.GetCharset(http),
             http.RequestAborted

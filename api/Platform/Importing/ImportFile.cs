@@ -9,20 +9,13 @@ internal static class ImportFile
     public const int MaxBytes = SheetReader.MaxBytes;
     private const int MaxBytesInMemory = 1 << 20;
 
-    public static readonly Problem TooLarge = new(
-        "too_large",
-        413,
-        Translatable(
-            "The file is too large: the limit is 32 MB and 100,000 rows. Split it, or remove the columns and "
-                + "sheets that you do not need."
-        )
-    );
-
     public static readonly Problem CharsetUnknown = new(
         "charset_unknown",
         400,
         Translatable("The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.")
     );
+
+    private static readonly Problem s_tooLarge = new("too_large", 413, Translatable("The file is too large."));
 
     private static readonly Problem s_fileUnreadable = new(
         "file_unreadable",
@@ -35,11 +28,26 @@ internal static class ImportFile
 
     private static readonly FairQueue s_queue = new(capacity: 2, maxQueued: 100);
 
+    /// <exception cref="ProblemException">The file is larger than <see cref="MaxBytes"/>.</exception>
+    public static void EnsureWithinSize(long? bytes)
+    {
+        if (bytes > MaxBytes)
+        {
+            throw new ProblemException(
+                s_tooLarge,
+                Translatable(
+                    "The file is larger than {max} MB. Split it, or remove the columns and sheets that you do not need.",
+                    MaxBytes >> 20
+                )
+            );
+        }
+    }
+
     /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
     /// <remarks>An upload waits for its turn in a temporary file, and so takes no memory.</remarks>
     /// <exception cref="ProblemException">The file is too large or cannot be read, or the queue is full.</exception>
     public static async Task<Sheet[]> ReadAsync(
-        QueueCaller caller,
+        ImportReservation reservation,
         Stream upload,
         Encoding? charset,
         CancellationToken cancellationToken
@@ -47,12 +55,10 @@ internal static class ImportFile
     {
         await using var file = new FileBufferingReadStream(upload, MaxBytesInMemory);
         await file.DrainAsync(cancellationToken);
-        if (file.Length > MaxBytes)
-        {
-            throw new ProblemException(TooLarge);
-        }
+        EnsureWithinSize(file.Length);
 
-        using var lease = await s_queue.TryAcquireAsync(caller, cancellationToken)
+        await reservation.StartWorkAsync(file.Length, cancellationToken);
+        using var lease = await s_queue.TryAcquireAsync(reservation.Caller, cancellationToken)
             ?? throw new ProblemException(Problem.Busy);
         try
         {
@@ -62,11 +68,11 @@ internal static class ImportFile
         {
             var problem = exception.Error switch
             {
-                SheetError.TooLarge => TooLarge,
+                SheetError.TooLarge => s_tooLarge,
                 SheetError.CharsetUnknown => CharsetUnknown,
                 _ => s_fileUnreadable,
             };
-            throw problem == TooLarge
+            throw problem == s_tooLarge
                 ? new ProblemException(problem, exception.Detail)
                 : ProblemException.ForField(ProblemException.WholeBody, exception.Detail ?? problem.Title, problem);
         }

@@ -34,7 +34,7 @@ public sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
         _callerKey ??= GetCallerKey(http);
         if (_callerKey == AnonymousCallerKey && charged > MaxAnonymousBytes)
         {
-            throw new ProblemException(Problem.TooLarge);
+            throw RequestBodies.CreateTooLargeException(MaxAnonymousBytes);
         }
 
         if (!TryAdd(charged - _heldBytes))

@@ -62,7 +62,7 @@ public static class RequestBodies
     {
         if (http.Request.ContentLength > maxBytes)
         {
-            throw new ProblemException(Problem.TooLarge);
+            throw CreateTooLargeException(maxBytes);
         }
 
         http.HoldBodyBytes(http.Request.ContentLength ?? 0);
@@ -86,7 +86,7 @@ public static class RequestBodies
 
             if (result.Buffer.Length > maxBytes)
             {
-                throw new ProblemException(Problem.TooLarge);
+                throw CreateTooLargeException(maxBytes);
             }
 
             return use(result.Buffer);
@@ -96,6 +96,10 @@ public static class RequestBodies
             reader.AdvanceTo(result.Buffer.End);
         }
     }
+
+    /// <summary>Returns the refusal of a body, which names the limit that it exceeds.</summary>
+    public static ProblemException CreateTooLargeException(long maxBytes) =>
+        new(Problem.TooLarge, Translatable("The request body is larger than {max} bytes.", maxBytes));
 
     /// <summary>Returns the charset that the request declares, or null.</summary>
     /// <exception cref="ProblemException">The declared charset is unknown.</exception>

@@ -69,6 +69,9 @@ internal sealed class ProblemWriter(
     private static Endpoint? FindEndpoint(HttpContext http) =>
         http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
 
+    private static long? FindBodyLimit(HttpContext http) =>
+        http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
+
     private IErrorFormat? FindErrorFormat(HttpContext http)
     {
         return FindEndpoint(http)?.Metadata.GetMetadata<IErrorFormat>()
@@ -93,6 +96,8 @@ internal sealed class ProblemWriter(
             _ when texts is not null => null,
             _ when problem is HttpValidationProblemDetails => new(Problem.Invalid, FindFirstValidationError(problem)),
             _ when status is StatusCodes.Status400BadRequest => ExplainBindingFailure(http),
+            _ when status is StatusCodes.Status413PayloadTooLarge && FindBodyLimit(http) is { } limit =>
+                RequestBodies.CreateTooLargeException(limit),
             _ => new(Problem.FromStatus(status)),
         };
         if (rejection is not null)
