@@ -24,6 +24,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitService>();
         services.AddSingleton<PermitRegisterService>();
         services.AddSingleton<PermitImportService>();
+        services.AddSingleton<PermitImportWriter>();
         services.AddSingleton<PermitRenewalService>();
         services.AddSingleton<PermitWithdrawalService>();
         services.AddSingleton<HolderMailService>();

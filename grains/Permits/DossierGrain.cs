@@ -4,21 +4,24 @@ using Orleans.Storage;
 namespace Actors.Permits;
 
 /// <summary>
-/// Manages one dossier with its alerts and its permit. They are stored in database tables, not in grain state, and only
-/// this grain writes them.
+/// Manages one dossier with its alerts and its permit. They are stored in database tables, not in grain state.
 /// </summary>
+/// <remarks>
+/// <see cref="PermitBatchWriter"/> writes permits too. Each call therefore starts from what is stored, and decides
+/// again after a version conflict.
+/// </remarks>
 internal sealed partial class DossierGrain(
     DossierPersistence persistence,
     DossierSourceStore sources,
     PermitCertificates permitCertificates,
-    AlertRules rules,
+    DossierDecisions decisions,
     WorkCalendar calendar,
     IPermitMailer mails,
     PermitInstruments instruments,
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<DossierGrain> logger
-) : Grain, IDossierGrain, IMayBeEmpty
+) : Grain, IDossierGrain, IMayBeEmpty, IIncomingGrainCallFilter
 {
     private const int MaxWriteConflictRetries = 3;
 
@@ -30,10 +33,21 @@ internal sealed partial class DossierGrain(
 
     bool IMayBeEmpty.IsEmpty => _dossier is null;
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _dossier = await persistence.ReadAsync(Key, cancellationToken);
         activations.Track(GrainContext);
+        return Task.CompletedTask;
+    }
+
+    async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
+    {
+        // Orleans' own calls to an activation can interleave with a command.
+        if (context.InterfaceMethod.DeclaringType == typeof(IDossierGrain))
+        {
+            _dossier = await persistence.ReadAsync(Key, CancellationToken.None);
+        }
+
+        await context.Invoke();
     }
 
     public async Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk)
@@ -66,7 +80,7 @@ internal sealed partial class DossierGrain(
                     ? old.SavedAt
                     : time.GetUtcNow();
             var alerts = old is null ? [] : AlertLifecycle.ResumeAfterMessage(old.Alerts, old.Record, record);
-            return ApplyAlertRules(StoredDossier.From(old, next, savedAt) with { Alerts = alerts });
+            return decisions.ApplyAlertRules(StoredDossier.From(old, next, savedAt) with { Alerts = alerts });
         });
         instruments.ReceivedDossierCounter.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)
@@ -94,7 +108,7 @@ internal sealed partial class DossierGrain(
         var kept = EnteredCopies.Create(stored, calendar.GetLocalDate(time.GetUtcNow()));
         var isMoved = kept is not null && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept);
         DateTimeOffset? confirmedUntil = kept is null || isMoved ? null : await GetCurrentUntilAsync(stored);
-        await ChangeAsync(old => ApplyAlertRules(old.Detach(isMoved, confirmedUntil)));
+        await ChangeAsync(old => decisions.ApplyAlertRules(old.Detach(isMoved, confirmedUntil)));
         DeactivateOnIdle();
         return true;
     }
@@ -118,7 +132,7 @@ internal sealed partial class DossierGrain(
                 Certificate = permit.Certificate,
                 RevokedCertificates = permit.RevokedCertificates,
             };
-            return ApplyAlertRules(StoredDossier.From(inherited, permit.Record, now));
+            return decisions.ApplyAlertRules(StoredDossier.From(inherited, permit.Record, now));
         });
         var isAdopted = _dossier is { } entered && EnteredCopies.IsSame(entered, permit);
         await SyncCertificateAsync();
@@ -138,28 +152,17 @@ internal sealed partial class DossierGrain(
 
     public async Task<SaveDossierStatus> EnterAsync(EnterPermit command)
     {
-        var values = ManualPermits.ToDossier(Key, command.Entry);
         var status = SaveDossierStatus.Unchanged;
         await StoreAsync(async stored =>
         {
             var isTransfer = stored is not null && DossierUpdateRules.IsTransfer(stored, command);
             var old = isTransfer ? await EndHolderAsync(stored!) : stored;
-            var now = time.GetUtcNow();
-            var terms = (old?.Record.ListTerms() ?? []).Apply(command);
-            var record = ManualPermits.Complete(values.WithTerms(terms), old, now);
+            var entered = decisions.Enter(Key, old, command);
 
             // Entering an expired permit again is not a new decision.
             status = old is null
-                ? await persistence.GetCreateStatusAsync(Key, record with { ProcessedAt = null })
+                ? await persistence.GetCreateStatusAsync(Key, entered.Record with { ProcessedAt = null })
                 : DossierUpdateRules.GetStatus(old, command);
-            var baseline = command.Baseline
-                ?? old?.Baseline?.AfterEdit(ManualPermits.ToEntry(old.Record), command.Entry);
-            var entered = StoredDossier
-                .From(old, record, now)
-                .WithImport(command.ImportId, command.ImportSize, old?.Record) with
-            {
-                Baseline = baseline,
-            };
             if (isTransfer)
             {
                 // An undo would need the former holder's values, and would make that holder's link valid again.
@@ -168,7 +171,7 @@ internal sealed partial class DossierGrain(
 
             return status switch
             {
-                SaveDossierStatus.Saved => ApplyAlertRules(entered),
+                SaveDossierStatus.Saved => entered,
 
                 // Staff who save the same values have decided them too.
                 SaveDossierStatus.Unchanged when command.ImportId is null => old?.WithImport(
@@ -190,11 +193,7 @@ internal sealed partial class DossierGrain(
 
     public async Task SetBaselineAsync(PermitEntry entry, PermitBaseline baseline)
     {
-        await ChangeAsync(old =>
-        {
-            var hasValues = ManualPermits.ToEntry(old.Record).WithTerm(entry.GetTerm()) == entry;
-            return hasValues && old.Baseline != baseline ? old with { Baseline = baseline } : old;
-        });
+        await ChangeAsync(old => old.WithBaseline(entry, baseline));
         DeactivateOnIdle();
     }
 
@@ -204,15 +203,9 @@ internal sealed partial class DossierGrain(
         await ChangeAsync(
             old =>
             {
-                var terms = old.Record.ListTerms();
-                outcome = RenewalRules.Check(old.Record, old.WithdrawnAt is not null, term);
-                return outcome switch
-                {
-                    RenewalOutcome.Renewed when !terms.Contains(term) => ReplaceTerms(old, terms.Put(term))
-                        .WithImport(importId, importSize, old.Record, isRenewal: true),
-                    RenewalOutcome.Renewed when importId is null => old.CloseImports(),
-                    _ => old,
-                };
+                var renewal = decisions.Renew(old, term, importId, importSize);
+                outcome = renewal.Outcome;
+                return renewal.Next;
             },
             reason
         );
@@ -228,7 +221,7 @@ internal sealed partial class DossierGrain(
             var kept = terms.RemoveAll(term => term.Starts == starts);
             return kept.IsEmpty || kept.Length == terms.Length
                 ? old
-                : ReplaceTerms(old, kept).WithImport(importId: null, size: 0, old.Record);
+                : decisions.ReplaceTerms(old, kept).WithImport(importId: null, size: 0, old.Record);
         });
         await SyncCertificateAsync();
         return _dossier?.Record.Starts != starts;
@@ -248,7 +241,7 @@ internal sealed partial class DossierGrain(
     {
         await ChangeAsync(old =>
             ManualPermits.IsKey(Key) && old.Record.CheckCode == checkCode
-                ? ApplyAlertRules(old.WithNewSheet(time.GetUtcNow()))
+                ? decisions.ApplyAlertRules(old.WithNewSheet(time.GetUtcNow()))
                 : old
         );
         await SyncCertificateAsync();
@@ -265,33 +258,21 @@ internal sealed partial class DossierGrain(
     public async Task<bool> UndoImportAsync(Guid importId)
     {
         await ChangeAsync(old => old.WithoutConfirmation(importId));
-        if (
-            _dossier is not { Imports: [.. var earlier, { ConfirmedBy: null } last] } stored
-            || last.ImportId != importId
-        )
+        if (_dossier is not { } stored || !stored.CanUndo(importId))
         {
             DeactivateOnIdle();
             return false;
         }
 
-        if (last.Replaced is null)
+        if (decisions.UndoLastImport(stored) is not { } restored)
         {
             return await DeleteVersionAsync(stored.Version);
         }
 
-        var values = ManualPermits.ToDossier(Key, last.Replaced) with { EarlierTerms = last.EarlierTerms };
-        var basis = stored with
-        {
-            Record = last.AddedCheckCode ? stored.Record with { CheckCode = null } : stored.Record,
-            Imports = earlier,
-            Baseline = last.IsRenewal ? stored.Baseline : last.Baseline,
-        };
-        var record = ManualPermits.Complete(values, basis, time.GetUtcNow());
-        var restored = StoredDossier.From(basis, record, time.GetUtcNow());
-        await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
+        await ChangeAsync(old => old.Version == stored.Version ? restored : old);
         await SyncCertificateAsync();
         DeactivateOnIdle();
-        return ReferenceEquals(_dossier?.Record, record);
+        return ReferenceEquals(_dossier?.Record, restored.Record);
     }
 
     public async Task<bool> DeleteAsync()
@@ -308,12 +289,7 @@ internal sealed partial class DossierGrain(
         return existed && _dossier is null;
     }
 
-    public async Task EraseAsync()
-    {
-        // A second activation of this grain may have created the dossier.
-        _dossier = await persistence.ReadAsync(Key, CancellationToken.None);
-        await RemoveAsync(DossierRemovalKind.Erased);
-    }
+    public Task EraseAsync() => RemoveAsync(DossierRemovalKind.Erased);
 
     public Task ExpireAsync(long version) => RemoveAsync(DossierRemovalKind.Expired, version);
 
@@ -329,7 +305,7 @@ internal sealed partial class DossierGrain(
     public async Task<bool> EvaluateAlertsAsync()
     {
         var before = _dossier;
-        await ChangeAsync(ApplyAlertRules);
+        await ChangeAsync(decisions.ApplyAlertRules);
         var isChanged = !ReferenceEquals(before, _dossier);
         await SyncCertificateAsync();
 
@@ -414,7 +390,12 @@ internal sealed partial class DossierGrain(
             // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
             // leave a certificate that this grain cannot revoke.
             certificate = new DossierCertificate(Guid.NewGuid(), campaign, IsStale: false);
-            await ChangeAsync(old => ApplyAlertRules(old.WithCertificate(certificate)));
+            await ChangeAsync(old => decisions.ApplyAlertRules(old.WithCertificate(certificate)));
+            if (_dossier?.Version != stored.Version + 1)
+            {
+                // An import or its undo has changed or deleted the permit since it was read.
+                return await IssueCertificateAsync(campaign);
+            }
         }
 
         var status = await permitCertificates.SaveAsync(certificate, _dossier?.MergedCertificates ?? [], permit);
@@ -468,7 +449,7 @@ internal sealed partial class DossierGrain(
         var now = time.GetUtcNow();
         var decided = old.CloseImports();
         var changed = StoredDossier.From(decided with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
-        return old.WithdrawnAt.HasValue == isWithdrawn ? decided : ApplyAlertRules(changed);
+        return old.WithdrawnAt.HasValue == isWithdrawn ? decided : decisions.ApplyAlertRules(changed);
     }
 
     /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>
@@ -523,7 +504,13 @@ internal sealed partial class DossierGrain(
             }
 
             await ChangeAsync(old =>
-                ApplyAlertRules(old.WithCertificate(updated) with { NextLook = null, RevokedCertificates = revoked })
+                decisions.ApplyAlertRules(
+                    old.WithCertificate(updated) with
+                    {
+                        NextLook = null,
+                        RevokedCertificates = revoked,
+                    }
+                )
             );
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
@@ -531,38 +518,6 @@ internal sealed partial class DossierGrain(
             LogCertificateUpdateFailed(exception, certificate.Campaign);
             await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
         }
-    }
-
-    private StoredDossier ReplaceTerms(StoredDossier old, ImmutableArray<PermitTerm> terms) =>
-        ApplyAlertRules(StoredDossier.From(old, old.Record.WithTerms(terms), time.GetUtcNow()));
-
-    /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
-    private StoredDossier ApplyAlertRules(StoredDossier stored)
-    {
-        var now = time.GetUtcNow();
-        var findings = rules.Evaluate(stored.Record, now);
-        var alerts = AlertLifecycle.Update(stored.Alerts, stored.Record, findings.Codes, now);
-
-        // A gap between two terms has begun, so the certificate must be updated to cover the next term.
-        if (
-            stored is { Certificate: { IsStale: false } certificate, Record.EarlierTerms.IsEmpty: false }
-            && stored.NextLook <= now
-        )
-        {
-            stored = stored with { Certificate = certificate with { IsStale = true } };
-        }
-
-        var deadline = findings.NextDeadline ?? permitCertificates.FindNextChange(stored);
-
-        // If the certificate still needs updating, keep an evaluation scheduled. That evaluation retries the update.
-        var nextLook = stored.Certificate is { IsStale: true } ? stored.NextLook ?? now : deadline;
-        return nextLook == stored.NextLook && alerts.SequenceEqual(stored.Alerts)
-            ? stored
-            : stored with
-            {
-                Alerts = alerts,
-                NextLook = nextLook,
-            };
     }
 
     private PermitAlert? FindAlert(AlertCode code) => _dossier?.Alerts.FirstOrDefault(alert => alert.Code == code);

@@ -5,6 +5,7 @@ namespace Actors.Permits;
 internal sealed class PermitUndoGrain(
     [PersistentState("permit-undo-intent")] IPersistentState<ImportUndoIntent> state,
     PermitRegister register,
+    PermitBatchWriter batches,
     BulkWriteSize writeSize,
     SkippedItemTracker skipped,
     ILogger<PermitUndoGrain> logger
@@ -13,8 +14,11 @@ internal sealed class PermitUndoGrain(
     protected override ValueTask<ImmutableArray<string>> ListItemsAsync(CancellationToken cancellationToken) =>
         register.ListImportedKeysAsync(ImportId, cancellationToken);
 
-    protected override Task<int> UndoAsync(string[] items, CancellationToken cancellationToken) =>
-        ProcessItemsAsync(items, UndoPermitAsync, cancellationToken, writeSize.ConcurrentCalls);
+    protected override async Task<int> UndoAsync(string[] items, CancellationToken cancellationToken)
+    {
+        var remaining = await batches.TryUndoImportAsync(items, ImportId);
+        return await ProcessItemsAsync(remaining, UndoPermitAsync, cancellationToken, writeSize.ConcurrentCalls);
+    }
 
     private Task UndoPermitAsync(string key) =>
         skipped.RunOrSkipAsync(nameof(PermitUndoGrain), $"dossier {key}", () =>

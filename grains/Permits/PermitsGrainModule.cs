@@ -30,7 +30,6 @@ public sealed class PermitsGrainModule : IGrainModule
 
     public void AddSiloServices(IServiceCollection services) =>
         services
-            .AddSingleton<AlertRules>()
             .AddSingleton<IPermitMailer>(provider => provider.GetRequiredService<PermitMailer>())
             .AddSingleton<IMailReviewer, AlertMailReviewer>()
             .AddSingleton<IMailReviewer, ReportMailReviewer>()
@@ -43,7 +42,6 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<ReportJobs>()
             .AddSingleton<ReportCorrections>()
             .AddSingleton<PermitReminders>()
-            .AddSingleton<DossierPersistence>()
             .AddSingleton<PermitCertificates>()
             .AddHostedService<PermitScheduler>()
             .AddHostedService<PermitCleanUp>();
@@ -51,6 +49,16 @@ public sealed class PermitsGrainModule : IGrainModule
     public void AddServices(IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()
+            .AddSingleton<AlertRules>()
+            .AddSingleton<DossierDecisions>()
+            .AddSingleton<DossierPersistence>()
+            .AddSingleton(provider => new PermitBatchWriter(
+                provider.GetRequiredService<IGrainFactory>(),
+                provider.GetRequiredService<DossierPersistence>(),
+                provider.GetRequiredService<DossierDecisions>(),
+                provider.GetRequiredService<WithheldRecords>(),
+                provider.GetRequiredService<BulkWriteSize>()
+            ))
             .AddSingleton<MailTemplates>()
             .AddSingleton<PermitMailer>()
             .AddSingleton<HolderMails>()

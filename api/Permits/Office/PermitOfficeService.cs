@@ -2,7 +2,7 @@ namespace Actors.Api.Permits;
 
 /// <summary>Authorizes, validates and audits how an office adapts permits to its work.</summary>
 internal sealed class PermitOfficeService(
-    IGrainFactory grains,
+    PermitBatchWriter batches,
     OfficeDetailStore store,
     PermitKindStore kinds,
     PermitRegister register,
@@ -94,16 +94,17 @@ internal sealed class PermitOfficeService(
                 .Where(permit => permit.Record.Details?.Find(id) is not null)
                 .Select(permit => permit.Record.Key)
                 .ToListAsync(CancellationToken.None);
+            keys.Sort(StringComparer.Ordinal);
             await BulkInterruptions.ExplainAsync(() =>
-                BulkWrite.RunAsync(writeSize, keys.Count, progress: null, bulk => bulk.CallEachAsync(keys, RemoveAsync))
+                BulkWrite.RunAsync(writeSize, keys.Count, progress: null, RemoveAsync)
             );
             await store.ChangeAsync(details => details.RemoveAll(detail => detail.Id == id), CancellationToken.None);
             return true;
 
-            async Task<string> RemoveAsync(string key)
+            async Task<bool> RemoveAsync(BulkWrite bulk)
             {
-                await grains.GetDossierGrain(key).RemoveDetailAsync(id);
-                return key;
+                await bulk.WriteAsync(keys, batch => batches.RemoveDetailAsync(batch, id));
+                return true;
             }
         });
 

@@ -7,7 +7,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitImportService(
     IGrainFactory grains,
     PermitRegister register,
-    PermitNumbers permitNumbers,
+    PermitImportWriter writer,
     RetiredPermits retiredPermits,
     WorkCalendar calendar,
     OfficeDetailStore officeDetails,
@@ -78,11 +78,12 @@ internal sealed class PermitImportService(
                         writeSize,
                         plan.Permits.Count,
                         saved => progress?.Report(saved),
-                        bulk => SaveAsync(bulk, table, plan)
+                        bulk => writer.SaveAsync(bulk, table, plan)
                     )
                 );
             },
-            static result => AuditWords.SavedAndRefused(result.Rows.Count(IsChange), result.RejectedRows.Count)
+            static result =>
+                AuditWords.SavedAndRefused(result.Rows.Count(PermitImportWriter.IsChange), result.RejectedRows.Count)
         );
 
     public async Task<IReadOnlyList<UndoableImport>> ListImportsAsync(
@@ -149,38 +150,6 @@ internal sealed class PermitImportService(
         return await grains.GetPermitUndoGrain(id).FindProgressAsync();
     }
 
-    private static bool IsChange(ImportRow row) => row.Outcome is ImportOutcome.New or ImportOutcome.Updated;
-
-    private static bool IsWrite(PlannedPermit permit) => IsChange(permit.Row) && permit.SavedWithLine is null;
-
-    private static ImportRow GetResult(PlannedPermit permit, Dictionary<int, ImportRow> saved) =>
-        permit.SavedWithLine is { } line
-            ? permit.Row.RejectIfProblem(saved[line].Problem)
-            : saved[permit.Row.Source.Line];
-
-    private async Task<ImportResult> SaveAsync(BulkWrite bulk, ImportTable table, PermitImportPlan plan)
-    {
-        var (id, size, isResumed) = await unfinished.BeginAsync(
-            table.Rows.Count,
-            plan.Permits.Count(IsWrite),
-            CancellationToken.None
-        );
-        var saved = await bulk.CallEachAsync(plan.Permits, permit => SaveAsync(permit, id, size));
-        var byLine = saved.ToDictionary(row => row.Source.Line);
-        var rows = plan.Permits.Select(permit => GetResult(permit, byLine)).ToList();
-        await RememberUnchangedAsync(bulk, plan);
-
-        // A file that changes nothing is a repeat, and must not stand in the way of the first one's undo.
-        var isRepeat = !isResumed && !rows.Exists(IsChange);
-        if (!isRepeat)
-        {
-            await ConfirmUnchangedAsync(bulk, plan, id);
-        }
-
-        await unfinished.EndAsync(id, CancellationToken.None);
-        return new ImportResult(table, rows) { Id = isRepeat ? null : id, Questions = plan.Questions };
-    }
-
     private async Task<PermitImportPlan> PlanAsync(ImportTable table, CancellationToken cancellationToken)
     {
         var (mapped, details) = DetailColumns.MapKept(table, await officeDetails.ListAsync(cancellationToken));
@@ -210,78 +179,6 @@ internal sealed class PermitImportService(
                 kinds =>
                     created.Where(kind => kinds.Find(kind.Id) is null).Aggregate(kinds, PermitKindService.PutValid),
                 CancellationToken.None
-            );
-        }
-    }
-
-    /// <summary>Stores the baselines of unchanged permits, so that the next file is compared with this one.</summary>
-    private async Task RememberUnchangedAsync(BulkWrite bulk, PermitImportPlan plan)
-    {
-        var permits = plan.Permits.Where(permit =>
-            permit is { Row.Outcome: ImportOutcome.Unchanged, Baseline: not null }
-        );
-        await bulk.CallEachAsync(permits.ToList(), RememberAsync);
-
-        async Task<string> RememberAsync(PlannedPermit permit)
-        {
-            var key = ManualPermits.GetKey(permit.Number!.Value);
-            await grains.GetDossierGrain(key).SetBaselineAsync(permit.Entry, permit.Baseline!);
-            return key;
-        }
-    }
-
-    /// <summary>Keeps the undo of an earlier import from taking back what this one lists too (ADR 149).</summary>
-    private async Task ConfirmUnchangedAsync(BulkWrite bulk, PermitImportPlan plan, Guid importId)
-    {
-        var unchanged = plan
-            .Permits.Where(permit => permit is { Row.Outcome: ImportOutcome.Unchanged, Number: not null })
-            .Select(permit => ManualPermits.GetKey(permit.Number!.Value));
-        var undoable = await register.ListUndoableKeysAsync(CancellationToken.None);
-        await bulk.CallEachAsync(unchanged.Intersect(undoable, StringComparer.Ordinal).ToList(), ConfirmAsync);
-
-        async Task<string> ConfirmAsync(string key)
-        {
-            await grains.GetDossierGrain(key).ConfirmImportAsync(importId);
-            return key;
-        }
-    }
-
-    private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)
-    {
-        var row = permit.Row;
-        if (!IsWrite(permit))
-        {
-            return row;
-        }
-
-        var command = new EnterPermit(
-            permit.Entry,
-            MayReplace: row.Outcome is ImportOutcome.Updated,
-            importId,
-            importSize
-        )
-        {
-            OtherTerms = permit.OtherTerms,
-            ReplacedTerms = permit.ReplacedTerms,
-            IsNewHolder = permit.IsNewHolder,
-            Baseline = permit.Baseline,
-        };
-        try
-        {
-            var number = permit.Number ?? await permitNumbers.AssignAsync(permit.Entry, CancellationToken.None);
-            var status = await grains.GetDossierGrain(ManualPermits.GetKey(number)).EnterAsync(command);
-            if (status is SaveDossierStatus.Unchanged)
-            {
-                return row with { Outcome = ImportOutcome.Unchanged };
-            }
-
-            var refusal = PermitProblems.FindRefusal(status);
-            return refusal is null ? row : row.RejectIfProblem(new ImportProblem(refusal.Code, refusal.Title));
-        }
-        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
-        {
-            return row.RejectIfProblem(
-                new ImportProblem("not_stored", Translatable("This permit could not be stored."))
             );
         }
     }

@@ -5,6 +5,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitRenewalService(
     IGrainFactory grains,
     PermitRegister register,
+    PermitBatchWriter batches,
     PermitRegisterService permits,
     PermitKindStore kindStore,
     WorkCalendar calendar,
@@ -89,12 +90,9 @@ internal sealed class PermitRenewalService(
         }
 
         var kinds = await kindStore.ListAsync(cancellationToken);
-        var proposals = new List<PermitRenewal>();
-        foreach (var id in request.Ids!.Distinct(StringComparer.Ordinal))
-        {
-            proposals.Add(Propose(id, await FindAsync(id, cancellationToken), request, kinds));
-        }
-
+        var ids = request.Ids!.Distinct(StringComparer.Ordinal).ToList();
+        var found = await FindAllAsync(ids, cancellationToken);
+        var proposals = ids.Zip(found, (id, permit) => Propose(id, permit, request, kinds)).ToList();
         await access.RecordReadAsync(PermitAudit.PreviewRenewals);
         return new(proposals, ImportId: null);
     }
@@ -112,23 +110,19 @@ internal sealed class PermitRenewalService(
                 var items = request.Permits ?? [];
                 ValidateCount("permits", items.Count);
                 var kinds = await kindStore.ListAsync(CancellationToken.None);
-                var terms = new List<(string Id, PermitTerm Term)>();
-                foreach (var item in items)
+                var found = await FindAllAsync(items.Select(item => item?.Id), CancellationToken.None);
+                var renewals = new List<Renewal>();
+                foreach (var (item, permit) in items.Zip(found))
                 {
-                    var permit = item?.Term is { Ends: null } ? await FindAsync(item.Id, CancellationToken.None) : null;
-                    var term = CreateTerm(
-                        item?.Term ?? new TermDates(Starts: default),
-                        kinds.Find(permit?.Record.Kind)
-                    );
-                    terms.Add((item!.Id, term));
+                    var dates = item?.Term ?? new TermDates(Starts: default);
+                    var term = CreateTerm(dates, kinds.Find(permit?.Record.Kind));
+                    renewals.Add(new(item!.Id, permit, term));
                 }
 
                 ActorContext.SetOperation(ParentOperation.BulkAction);
                 var id = Guid.NewGuid();
                 var results = await BulkInterruptions.ExplainAsync(() =>
-                    BulkWrite.RunAsync(writeSize, items.Count, progress: null, bulk =>
-                        bulk.CallEachAsync(terms, item => RenewAsync(item.Id, item.Term, id, items.Count))
-                    )
+                    BulkWrite.RunAsync(writeSize, items.Count, progress: null, bulk => RenewAsync(bulk, renewals, id))
                 );
                 var changed = await register.ListImportedKeysAsync(id, CancellationToken.None);
                 return new PermitRenewals(results, changed.IsEmpty ? null : id);
@@ -204,15 +198,33 @@ internal sealed class PermitRenewalService(
         return Describe(id, permit, outcome, term with { Ends = request.Ends ?? term.Ends });
     }
 
-    private async Task<PermitRenewal> RenewAsync(string id, PermitTerm term, Guid importId, int count)
+    private async Task<List<PermitRenewal>> RenewAsync(BulkWrite bulk, List<Renewal> renewals, Guid importId)
     {
-        var permit = await FindAsync(id, CancellationToken.None);
-        var outcome = permit is null
-            ? RenewalOutcome.Unknown
-            : await grains.GetDossierGrain(permit.Record.Key).RenewAsync(term, importId, count);
-        return Describe(id, permit, outcome, term);
+        var known = renewals
+            .Where(renewal => renewal.Permit is not null)
+            .OrderBy(renewal => renewal.Permit!.Record.Key, StringComparer.Ordinal)
+            .ToList();
+        await bulk.WriteAsync(known, async batch =>
+        {
+            var terms = batch.Select(renewal => (renewal.Permit!.Record.Key, renewal.Term));
+            foreach (var (renewal, outcome) in batch.Zip(await batches.RenewAsync(terms, importId, renewals.Count)))
+            {
+                renewal.Outcome = outcome;
+            }
+        });
+        return renewals.ConvertAll(renewal => Describe(renewal.Id, renewal.Permit, renewal.Outcome, renewal.Term));
     }
+
+    /// <remarks>Concurrent searches share a query.</remarks>
+    private Task<RegisteredPermit?[]> FindAllAsync(IEnumerable<string?> ids, CancellationToken cancellationToken) =>
+        Task.WhenAll(ids.Select(id => FindAsync(id, cancellationToken)));
 
     private async Task<RegisteredPermit?> FindAsync(string? id, CancellationToken cancellationToken) =>
         id is not null && DossierReader.IsValidKey(id) ? await register.FindAsync(id, cancellationToken) : null;
+
+    /// <param name="Permit">The permit that has the ID, or null.</param>
+    private sealed record Renewal(string Id, RegisteredPermit? Permit, PermitTerm Term)
+    {
+        public RenewalOutcome Outcome { get; set; } = RenewalOutcome.Unknown;
+    }
 }

@@ -4,7 +4,8 @@ using Actors.Webhooks;
 namespace Actors.Permits;
 
 /// <summary>
-/// Writes and deletes dossiers for <see cref="DossierGrain"/>, and keeps erased or expired ones from returning.
+/// Writes and deletes dossiers for <see cref="DossierGrain"/> and <see cref="PermitBatchWriter"/>, and keeps erased or
+/// expired ones from returning.
 /// </summary>
 /// <remarks>Grains that are called together share their queries.</remarks>
 internal sealed class DossierPersistence(
@@ -76,15 +77,64 @@ internal sealed class DossierPersistence(
     /// <summary>Writes a dossier with its history and webhook events. Returns false on a version conflict.</summary>
     public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next, string? reason)
     {
-        var now = time.GetUtcNow();
-        var isTransfer = next.Transfers > old?.Transfers;
-        var history = PermitChanges.List(old, next, reason, now);
-        WebhookEvent[] events =
-        [
-            .. AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage),
-            .. PermitWebhookEvents.FromWrite(old, next, history, now),
-        ];
-        return await dossiers.WriteAsync(next, CancellationToken.None, events, isTransfer, history: history);
+        var (history, events) = Describe(old, next, reason);
+        return await dossiers.WriteAsync(next, CancellationToken.None, events, IsTransfer(old, next), history);
+    }
+
+    /// <summary>Returns dossiers by key, and null for an unused key. A key that was used before is left out.</summary>
+    public async Task<Dictionary<string, StoredDossier?>> ReadManyAsync(IEnumerable<string> keys)
+    {
+        var distinct = keys.Distinct(StringComparer.Ordinal).ToList();
+        var parts = await dossiers.ReadPartsAsync(distinct, CancellationToken.None);
+        var found = distinct
+            .Zip(parts)
+            .ToDictionary(pair => pair.First, pair => pair.Second.Decode(), StringComparer.Ordinal);
+
+        // An erasure is requested before it deletes, so this order cannot miss one.
+        var missing = distinct.FindAll(key => found[key] is null);
+        var uses = missing.Count == 0 ? [] : await ReadFormerUsesAsync(dossiers, erasures, missing);
+        foreach (var (key, use) in missing.Zip(uses))
+        {
+            if (use is not { IsErased: false, IsMerged: false, ExpiredAt: null })
+            {
+                found.Remove(key);
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>Writes and deletes dossiers together, and returns the keys that had a version conflict.</summary>
+    /// <param name="changes">Without a next version, a dossier is deleted as a mistake.</param>
+    public async Task<HashSet<string>> StoreManyAsync(List<(StoredDossier? Old, StoredDossier? Next)> changes)
+    {
+        var writes = new List<DossierWrite>();
+        var deletions = new List<DossierDeletion>();
+        var deletedNumbers = new List<long>();
+        var removal = new DossierRemoval(DossierRemovalKind.Deleted, time.GetUtcNow());
+        foreach (var (old, changed) in changes)
+        {
+            if (changed is not null)
+            {
+                var next = changed with { Version = (old?.Version ?? 0) + 1 };
+                var (history, events) = Describe(old, next, reason: null);
+                writes.Add(dossiers.CreateWrite(next, events, IsTransfer(old, next), history));
+            }
+            else if (old is not null)
+            {
+                deletions.Add(new(old.Record.Key, old.Version, PermitWebhookEvents.FromRemoval(old, removal)));
+                deletedNumbers.Add(old.Record.Number.GetValueOrDefault());
+            }
+        }
+
+        if (deletedNumbers.Count > 0)
+        {
+            await DeleteLookupsAsync(permits, deletedNumbers);
+        }
+
+        bool[] results = [.. await dossiers.WriteManyAsync(writes), .. await dossiers.DeleteManyAsync(deletions)];
+        var keys = writes.Select(write => write.Key).Concat(deletions.Select(deletion => deletion.Key));
+        return keys.Where((_, index) => !results[index]).ToHashSet(StringComparer.Ordinal);
     }
 
     /// <summary>Deletes the log of the validity checks of a dossier's permit.</summary>
@@ -102,6 +152,24 @@ internal sealed class DossierPersistence(
         var removal = new DossierRemoval(kind, time.GetUtcNow());
         var events = PermitWebhookEvents.FromRemoval(old, removal);
         await dossiers.DeleteAsync(key, old.Version, CancellationToken.None, removal, events);
+    }
+
+    private static bool IsTransfer(StoredDossier? old, StoredDossier next) => next.Transfers > old?.Transfers;
+
+    private (List<HistoryEntry> History, WebhookEvent[] Events) Describe(
+        StoredDossier? old,
+        StoredDossier next,
+        string? reason
+    )
+    {
+        var now = time.GetUtcNow();
+        var history = PermitChanges.List(old, next, reason, now);
+        WebhookEvent[] events =
+        [
+            .. AlertWebhookEvents.FromAlerts(old, next, organisation.Current.DefaultLanguage),
+            .. PermitWebhookEvents.FromWrite(old, next, history, now),
+        ];
+        return (history, events);
     }
 
     private static async Task<FormerUse[]> ReadFormerUsesAsync(

@@ -5,8 +5,8 @@ using Actors.Webhooks;
 namespace Actors.Permits;
 
 /// <summary>
-/// Stores dossiers with their alerts and permits. Only the dossier's grain writes them. Lists and reports read them
-/// directly.
+/// Stores dossiers with their alerts and permits. Only <see cref="DossierPersistence"/> writes them. Lists and
+/// reports read them directly.
 /// </summary>
 /// <remarks>Concurrent writes share a transaction and its statements, and so do concurrent deletions.</remarks>
 public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
@@ -19,17 +19,11 @@ public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
 
     private readonly DossierFacts _facts = new(totals);
     private readonly Batcher<DossierWrite, bool> _writes = new(
-        batch => RunAsync(tables.ForBatches, batch, write => write.Key, new DossierTransaction(tables, totals).Write),
+        batch => RunWritesAsync(tables, totals, batch),
         BulkWriteSize.MaxConcurrentCalls
     );
     private readonly Batcher<DossierDeletion, bool> _deletions = new(
-        batch =>
-            RunAsync(
-                tables.ForBatches,
-                batch,
-                deletion => deletion.Key,
-                distinct => new DossierTransaction(tables, totals).Delete(distinct)
-            ),
+        batch => RunDeletionsAsync(tables, totals, batch),
         BulkWriteSize.MaxConcurrentCalls
     );
 
@@ -77,16 +71,30 @@ public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
-        return await _writes.AddAsync(
-            new DossierWrite(changed)
-            {
-                Facts = _facts.List(changed),
-                History = [.. history ?? []],
-                Events = events ?? [],
-                IsTransfer = isTransfer,
-            }
-        );
+        return await _writes.AddAsync(CreateWrite(changed, events ?? [], isTransfer, [.. history ?? []]));
     }
+
+    internal DossierWrite CreateWrite(
+        StoredDossier changed,
+        WebhookEvent[] events,
+        bool isTransfer,
+        IReadOnlyList<HistoryEntry> history
+    ) =>
+        new(changed)
+        {
+            Facts = _facts.List(changed),
+            History = history,
+            Events = events,
+            IsTransfer = isTransfer,
+        };
+
+    /// <summary>Writes dossiers in one transaction, and returns whether each has passed the version check.</summary>
+    internal async Task<bool[]> WriteManyAsync(List<DossierWrite> batch) =>
+        batch.Count == 0 ? [] : await RunWritesAsync(tables, totals, batch);
+
+    /// <summary>Deletes mistakes in one transaction, and returns whether each has passed the version check.</summary>
+    internal async Task<bool[]> DeleteManyAsync(List<DossierDeletion> batch) =>
+        batch.Count == 0 ? [] : await RunDeletionsAsync(tables, totals, batch);
 
     /// <summary>
     /// Deletes a dossier, its alerts and its permit. Returns false if the stored version is not
@@ -377,6 +385,17 @@ public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
         );
 
     private static string GetFingerprint(string key) => ErasureFingerprint.Compute(DossierErasureKinds.Dossier, key);
+
+    private static Task<bool[]> RunWritesAsync(Tables target, Totals sums, List<DossierWrite> batch) =>
+        RunAsync(target.ForBatches, batch, write => write.Key, new DossierTransaction(target, sums).Write);
+
+    private static Task<bool[]> RunDeletionsAsync(Tables target, Totals sums, List<DossierDeletion> batch) =>
+        RunAsync(
+            target.ForBatches,
+            batch,
+            deletion => deletion.Key,
+            distinct => new DossierTransaction(target, sums).Delete(distinct)
+        );
 
     /// <summary>Runs a batch in one transaction, and returns whether each item has passed the version check.</summary>
     /// <remarks>A second item for one dossier comes from a duplicate activation, and is a conflict.</remarks>

@@ -177,6 +177,16 @@ internal sealed record StoredDossier(
     /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
     public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);
 
+    /// <summary>Returns whether an import has supplied the current values, and no later one has confirmed them.</summary>
+    public bool CanUndo(Guid importId) => Imports is [.., { ConfirmedBy: null } last] && last.ImportId == importId;
+
+    /// <summary>Remembers what an import has read, unless the permit no longer has the values that it saw.</summary>
+    public StoredDossier WithBaseline(PermitEntry entry, PermitBaseline baseline)
+    {
+        var hasValues = ManualPermits.ToEntry(Record).WithTerm(entry.GetTerm()) == entry;
+        return hasValues && Baseline != baseline ? this with { Baseline = baseline } : this;
+    }
+
     /// <summary>Records that an import lists the permit as an earlier one has left it.</summary>
     public StoredDossier WithConfirmation(Guid importId) =>
         Imports is [.. var earlier, { ConfirmedBy: null } last] && last.ImportId != importId

@@ -27,13 +27,9 @@ internal sealed class PermitCertificates(
             ? permit
             : null;
 
-    /// <summary>Returns when a gap begins and the certificate must move on to the next term, or null.</summary>
-    public DateTimeOffset? FindNextChange(StoredDossier stored) =>
-        stored is { Certificate: not null, Permit: { } permit }
-        && FindPeriod(permit) is { } period
-        && period.Ends < permit.Ends
-            ? calendar.GetStartOfDay(period.Ends.AddDays(1))
-            : null;
+    /// <summary>A scanner knows only a first and a last day, so a certificate must not span a gap.</summary>
+    public static PermitTerm? FindPeriod(Permit permit, DateOnly today) =>
+        permit.ListTerms().JoinAdjacent().FindCurrent(today);
 
     /// <summary>Saves a permit's certificate. Those of merged permits follow it, or end if it has ended.</summary>
     public async Task<SaveCertificateStatus> SaveAsync(
@@ -86,10 +82,6 @@ internal sealed class PermitCertificates(
         }
     }
 
-    /// <summary>A scanner knows only a first and a last day, so a certificate must not span a gap.</summary>
-    private PermitTerm? FindPeriod(Permit permit) =>
-        permit.ListTerms().JoinAdjacent().FindCurrent(calendar.GetLocalDate(time.GetUtcNow()));
-
     private async Task<SaveCertificateStatus> SaveAsync(DossierCertificate certificate, Permit permit)
     {
         // The date is part of a signed data format, so it is not localised. The scanner and the attendee list find the
@@ -102,7 +94,7 @@ internal sealed class PermitCertificates(
             new(PermitTickets.BirthDateKey, $"{permit.BirthDate:dd/MM/yyyy}"),
         ];
         var fields = new TicketFields(permit.BirthDate is null ? data[..^1] : data, [new(MetadataKey, permit.Key)]);
-        var period = FindPeriod(permit);
+        var period = FindPeriod(permit, calendar.GetLocalDate(time.GetUtcNow()));
         var validity = new OwnValidity(
             period?.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             PermitTerm.HideNoEnd(period?.Ends) is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null

@@ -17,20 +17,38 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
     public static SecretSetting KeySetting { get; } = new("permit-numbers-key");
 
     /// <summary>Returns the number for these values, skipping those of withdrawn or different permits.</summary>
-    public async Task<long> AssignAsync(PermitEntry entry, CancellationToken cancellationToken)
+    public Task<long> AssignAsync(PermitEntry entry, CancellationToken cancellationToken) =>
+        FindFreeAsync(entry, ImmutableHashSet<long>.Empty, cancellationToken);
+
+    /// <summary>Returns the number of each permit. Those that it assigns differ from all others.</summary>
+    public async Task<List<long>> AssignAllAsync(
+        IReadOnlyList<PlannedPermit> permits,
+        CancellationToken cancellationToken
+    )
     {
-        var key = await GetKeyAsync(cancellationToken);
-        var hash = EncodeIdentity(entry);
-        while (true)
+        var used = permits.Select(permit => permit.Number).OfType<long>().ToHashSet();
+        var numbers = new List<long>(permits.Count);
+        if (permits.Any(permit => permit.Number is null))
         {
-            hash = HMACSHA256.HashData(key, hash);
-            var number = ToNumber(hash);
-            var stored = await register.FindAsync(ManualPermits.GetKey(number), cancellationToken);
-            if (stored is null || (stored.WithdrawnAt is null && KnownPermit.From(stored).Has(entry)))
+            // Otherwise, each of the first concurrent assignments would read or create the key.
+            await GetKeyAsync(cancellationToken);
+        }
+
+        foreach (var chunk in permits.Chunk(BulkWriteSize.MaxConcurrentCalls))
+        {
+            // Concurrent assignments share their queries.
+            var proposed = await Task.WhenAll(
+                chunk.Select(async permit => permit.Number ?? await AssignAsync(permit.Entry, cancellationToken))
+            );
+            foreach (var (permit, number) in chunk.Zip(proposed))
             {
-                return stored?.Number ?? number;
+                var isTaken = permit.Number is null && used.Contains(number);
+                numbers.Add(isTaken ? await FindFreeAsync(permit.Entry, used, cancellationToken) : number);
+                used.Add(numbers[^1]);
             }
         }
+
+        return numbers;
     }
 
     /// <summary>Returns the number that <see cref="AssignAsync"/> gives these values if no permit has it.</summary>
@@ -49,6 +67,27 @@ public sealed class PermitNumbers(SecretStore secrets, PermitRegister register)
 
     private static long ToNumber(byte[] hash) =>
         FirstNumber + (long)(BinaryPrimitives.ReadUInt64BigEndian(hash) % NumberCount);
+
+    private async Task<long> FindFreeAsync(
+        PermitEntry entry,
+        IReadOnlySet<long> used,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = await GetKeyAsync(cancellationToken);
+        var hash = EncodeIdentity(entry);
+        while (true)
+        {
+            hash = HMACSHA256.HashData(key, hash);
+            var number = ToNumber(hash);
+            var stored = await register.FindAsync(ManualPermits.GetKey(number), cancellationToken);
+            var fits = stored is null || (stored.WithdrawnAt is null && KnownPermit.From(stored).Has(entry));
+            if (fits && !used.Contains(stored?.Number ?? number))
+            {
+                return stored?.Number ?? number;
+            }
+        }
+    }
 
     private async Task<byte[]> GetKeyAsync(CancellationToken cancellationToken) =>
         _key ??= await secrets.GetOrCreateAsync(

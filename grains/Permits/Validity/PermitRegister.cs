@@ -246,14 +246,6 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
             cancellationToken
         );
 
-    /// <summary>Returns the keys of the permits that the undo of some import would delete or restore.</summary>
-    public ValueTask<ImmutableArray<string>> ListUndoableKeysAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<string>(
-            "SELECT key FROM permit_case WHERE import_id IS NOT NULL AND imported_at IS NOT NULL",
-            parameters: null,
-            cancellationToken
-        );
-
     /// <summary>Counts the permits that the undo of an import would delete or restore.</summary>
     public ValueTask<int> CountUndoableAsync(Guid importId, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(

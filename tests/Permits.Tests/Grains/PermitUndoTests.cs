@@ -20,7 +20,7 @@ public sealed class PermitUndoTests
             await cluster.Grains.GetDossierGrain(key).EnterAsync(new(entry, ImportId: import, ImportSize: keys.Length));
         }
 
-        outage.Dossier = cluster.Grains.GetDossierGrain(keys[0]).GetGrainId();
+        await outage.BeginAsync(cluster.Services, cluster.Grains, keys[0]);
         var undo = cluster.Grains.GetPermitUndoGrain(import);
         await undo.StartAsync(keys.Length);
         await Poll.UntilAsync(
@@ -32,7 +32,7 @@ public sealed class PermitUndoTests
 
         // Do not call the grain after the restart, so that only its reminder can resume the work.
         await cluster.RestartAsync(graceful: false);
-        outage.Dossier = null;
+        await outage.EndAsync(cluster.Services);
         await cluster.AdvanceUntilAsync(
             async () => (await ListRemainingAsync()).IsEmpty,
             TimeSpan.FromSeconds(10),
@@ -58,11 +58,11 @@ public sealed class PermitUndoTests
         using var first = await ImportAsync();
         var undoPath = $"/api/permits/imports/{(await first.ReadJsonAsync())["id"]}/undo";
         var grains = api.Services.GetRequiredService<IGrainFactory>();
-        outage.Dossier = grains.GetDossierGrain(ManualPermits.GetKey(720_011)).GetGrainId();
+        await outage.BeginAsync(api.Services, grains, ManualPermits.GetKey(720_011));
         using var interrupted = await api.SendAsync(HttpMethod.Post, undoPath);
 
         using var early = await ImportAsync();
-        outage.Dossier = null;
+        await outage.EndAsync(api.Services);
         using var finished = await api.SendAsync(HttpMethod.Post, undoPath);
         using var later = await ImportAsync();
 
@@ -95,7 +95,7 @@ public sealed class PermitUndoTests
             Assert.Equal(terms, await CountAsync("SELECT count(*) FROM permit_earlier_term"));
 
             // Each transaction has its own etag.
-            Assert.InRange(await CountAsync("SELECT count(DISTINCT etag) FROM permit_case"), 1, Count / 3);
+            Assert.Equal(Count / BulkWriteSize.Small, await CountAsync("SELECT count(DISTINCT etag) FROM permit_case"));
         }
 
         ValueTask<int> CountAsync(string sql) => tables.FindAsync<int>(sql, parameters: null, Cancellation);
@@ -110,12 +110,12 @@ public sealed class PermitUndoTests
             ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(outage),
         };
         var grains = api.Services.GetRequiredService<IGrainFactory>();
-        outage.Dossier = grains.GetDossierGrain(ManualPermits.GetKey(720_225)).GetGrainId();
+        await outage.BeginAsync(api.Services, grains, ManualPermits.GetKey(720_225));
         var sheet = CreateSheet(count: 250, year: 2090);
 
         var problem = await ImportAsync(api, sheet);
         var interrupted = await GetOnlyImportAsync();
-        outage.Dossier = null;
+        await outage.EndAsync(api.Services);
         var resumed = await ImportAsync(api, sheet);
 
         Assert.Equal(
@@ -164,12 +164,34 @@ public sealed class PermitUndoTests
         return (int?)(await response.ReadJsonAsync())["count"];
     }
 
+    /// <summary>Gives one permit's writes a conflict, so that it needs its grain, and lets that time out.</summary>
     private sealed class DossierOutage : IIncomingGrainCallFilter
     {
-        public GrainId? Dossier { get; set; }
+        private GrainId? _dossier;
+
+        public async Task BeginAsync(IServiceProvider services, IGrainFactory grains, string key)
+        {
+            _dossier = grains.GetDossierGrain(key).GetGrainId();
+            var ignore = $"ON permit_case WHEN new.key = '{key}' BEGIN SELECT RAISE(IGNORE); END";
+            await services
+                .GetRequiredService<Tables>()
+                .WriteAsync(
+                    $"CREATE TRIGGER no_insert BEFORE INSERT {ignore}; CREATE TRIGGER no_update BEFORE UPDATE {ignore}",
+                    parameters: null,
+                    Cancellation
+                );
+        }
+
+        public async Task EndAsync(IServiceProvider services)
+        {
+            await services
+                .GetRequiredService<Tables>()
+                .WriteAsync("DROP TRIGGER no_insert; DROP TRIGGER no_update", parameters: null, Cancellation);
+            _dossier = null;
+        }
 
         public Task Invoke(IIncomingGrainCallContext context) =>
-            context.TargetId == Dossier
+            context.TargetId == _dossier
                 ? Task.FromException(new TimeoutException("The silo did not respond."))
                 : context.Invoke();
     }

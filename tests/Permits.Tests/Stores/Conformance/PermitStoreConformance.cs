@@ -178,7 +178,6 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             Assert.Single(await register.ListImportsAsync(Cancellation))
         );
         Assert.Equal(manual.Key, Assert.Single(await register.ListImportedKeysAsync(importId, Cancellation)));
-        Assert.Equal(manual.Key, Assert.Single(await register.ListUndoableKeysAsync(Cancellation)));
         Assert.Equal(1, await register.CountUndoableAsync(importId, Cancellation));
         Assert.Equal(2, (await dossiers.CountByGroupAndStateAsync(Cancellation)).Sum(count => count.Count));
 
