@@ -12,7 +12,13 @@ public sealed class PermitsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } =
         new("permits", typeof(PermitsGrainModule).Assembly)
         {
-            Rebuilds = [DossierSearchRebuild.Rebuild, PermitListRebuild.Rebuild, PermitTotalsRebuild.Rebuild],
+            Rebuilds =
+            [
+                DossierSearchRebuild.Rebuild,
+                PermitListRebuild.Rebuild,
+                PermitMatchRebuild.Rebuild,
+                PermitTotalsRebuild.Rebuild,
+            ],
             Withdrawals = PermitsRestoreKinds.Withdrawals,
             Losses = PermitsRestoreKinds.Losses,
         };
@@ -107,6 +113,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<PermitKindStore>()
             .AddSingleton<PermitNumbers>()
             .AddSingleton(PermitNumbers.KeySetting)
+            .AddSingleton<PermitCandidates>()
             .AddSingleton<RetiredPermits>()
             .AddSingleton<UnfinishedPermitImports>()
             .AddSingleton<ReportStore>()

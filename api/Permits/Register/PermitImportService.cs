@@ -7,6 +7,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitImportService(
     IGrainFactory grains,
     PermitRegister register,
+    PermitCandidates candidates,
     PermitImportWriter writer,
     RetiredPermits retiredPermits,
     WorkCalendar calendar,
@@ -154,12 +155,9 @@ internal sealed class PermitImportService(
     {
         var (mapped, details) = DetailColumns.MapKept(table, await officeDetails.ListAsync(cancellationToken));
         PermitOfficeService.Validate(details, "keep");
-        var stored = await register
-            .ReadManualAsync(cancellationToken)
-            .Select(KnownPermit.From)
-            .ToListAsync(cancellationToken);
         var sourceNumbers = await register.FindSourceNumbersAsync(PermitCells.ListNumbers(table), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
+        var stored = await candidates.ListAsync(mapped, today, cancellationToken);
         var kinds = await kindStore.ListAsync(cancellationToken);
         var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today, kinds);
 

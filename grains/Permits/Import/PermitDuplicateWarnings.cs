@@ -30,15 +30,13 @@ internal static class PermitDuplicateWarnings
         {
             var row = planned.Row;
             var permit = byLine.GetValueOrDefault(row.Source.Line);
-            if (permit is { IsWithdrawn: false } && FindWarning(permit, related) is { } warning)
-            {
-                row = row with { Warnings = row.Warnings.Insert(0, warning) };
-            }
-
-            return planned with
-            {
-                Row = row,
-            };
+            var warning = permit is { IsWithdrawn: false } ? FindWarning(permit, related) : null;
+            return warning is null
+                ? planned
+                : planned with
+                {
+                    Row = row with { Warnings = row.Warnings.Insert(0, warning) },
+                };
         }
     }
 

@@ -35,7 +35,7 @@ public sealed class PermitImportPlanner
     );
 
     /// <summary>The lines of each permit. A permit without a number is identified by its values.</summary>
-    private readonly Dictionary<(long? Number, PermitEntry? Entry), List<(int Line, PermitEntry Entry)>> _lines = [];
+    private readonly Dictionary<(long? Number, PermitEntry? Entry), (int Line, PermitEntry Entry)[]> _lines = [];
     private readonly ImportTable _table;
     private readonly Dictionary<long, KnownPermit> _stored;
     private readonly PermitMatcher _matcher;
@@ -155,12 +155,12 @@ public sealed class PermitImportPlanner
     private PlannedPermit[] MatchRows(RowScreening screening)
     {
         var exact = _table.Rows.Select(row => PlanRow(row, screening, defersChanged: true)).ToList();
-        return
-        [
-            .. exact.Select(
-                (planned, index) => planned ?? PlanRow(_table.Rows[index], screening, defersChanged: false)!
-            ),
-        ];
+        var plan = exact
+            .Select((planned, index) => planned ?? PlanRow(_table.Rows[index], screening, defersChanged: false)!)
+            .ToArray();
+        _lines.Clear();
+        _lines.TrimExcess();
+        return plan;
     }
 
     /// <summary>
@@ -209,6 +209,7 @@ public sealed class PermitImportPlanner
             return null;
         }
 
+        entry = known?.ShareValues(entry) ?? entry;
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends }
             ? PermitTermRows.Describe(new PermitTerm(starts, ends))
@@ -347,8 +348,7 @@ public sealed class PermitImportPlanner
         }
 
         var identity = (number, number is null ? entry : null);
-        _lines.TryAdd(identity, []);
-        var claims = _lines[identity];
+        var claims = _lines.GetValueOrDefault(identity, []);
         foreach (var claim in claims)
         {
             if (
@@ -367,7 +367,7 @@ public sealed class PermitImportPlanner
             }
         }
 
-        claims.Add((line, entry));
+        _lines[identity] = [.. claims, (line, entry)];
         return null;
     }
 }

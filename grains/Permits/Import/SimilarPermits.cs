@@ -8,12 +8,10 @@ internal sealed class SimilarPermits
     private const int MaxSharingAnIdentifier = 3;
 
     /// <summary>A key of more permits, such as a common start of a name, is not looked up.</summary>
-    private const int MaxSharingAKey = 20;
+    public const int MaxSharingAKey = 20;
 
     private const int MinPlateLength = 4;
     private const int MaxPlateLength = 10;
-    private const int ShortNamePart = 2;
-    private const int LongNamePart = 5;
 
     private readonly Dictionary<long, Candidate> _byNumber;
     private readonly ILookup<int, Candidate> _byKey;
@@ -35,7 +33,7 @@ internal sealed class SimilarPermits
         _byNumber = unlisted.ToDictionary(permit => permit.Number, permit => new Candidate(permit, new(permit.Entry)));
         _byKey = _byNumber
             .Values.SelectMany(
-                candidate => ListKeys(candidate.Permit.Entry, candidate.Name),
+                candidate => PermitMatchKeys.ListSimilar(candidate.Permit.Entry, candidate.Name),
                 (candidate, key) => (Key: key, Candidate: candidate)
             )
             .ToLookup(pair => pair.Key, pair => pair.Candidate);
@@ -80,7 +78,7 @@ internal sealed class SimilarPermits
             .Where(_byNumber.ContainsKey)
             .Select(number => _byNumber[number])
             .ToList();
-        var others = ListKeys(row, name)
+        var others = PermitMatchKeys.ListSimilar(row, name)
             .Where(key => _byKey[key].Count() <= MaxSharingAKey)
             .SelectMany(key => _byKey[key]);
         foreach (var candidate in identified.Concat(others).DistinctBy(candidate => candidate.Permit.Number))
@@ -103,7 +101,8 @@ internal sealed class SimilarPermits
     private static bool LooksLikePlate(string key) =>
         key.Length is >= MinPlateLength and <= MaxPlateLength && key.Any(char.IsDigit) && key.Any(char.IsLetter);
 
-    private static IEnumerable<string> ListIdentifiers(PermitEntry entry)
+    /// <summary>Returns the keys of the reference, and then of the plates.</summary>
+    public static IEnumerable<string> ListIdentifiers(PermitEntry entry)
     {
         if (RelatedPermits.GetReferenceKey(entry) is { } reference)
         {
@@ -118,31 +117,6 @@ internal sealed class SimilarPermits
                 yield return $"{id}:{key}";
             }
         }
-    }
-
-    /// <summary>Returns hashes, which take less memory than texts. A collision only adds a candidate.</summary>
-    /// <remarks>One typing error leaves either the start or the end of a name as it was.</remarks>
-    private static HashSet<int> ListKeys(PermitEntry entry, HolderName name)
-    {
-        HashSet<int> keys = [HashCode.Combine(name.SortedKey), HashCode.Combine(name.SortedKey, entry.Starts)];
-        foreach (var length in (int[])[ShortNamePart, LongNamePart])
-        {
-            var count = Math.Min(length, name.Key.Length);
-            keys.Add(HashCode.Combine(name.Key[..count], entry.Starts, "start"));
-            keys.Add(HashCode.Combine(name.Key[^count..], entry.Starts, "end"));
-        }
-
-        if (entry.BirthDate is { } born)
-        {
-            keys.Add(HashCode.Combine(born));
-        }
-
-        if (entry.Email is { } email)
-        {
-            keys.Add(StringComparer.OrdinalIgnoreCase.GetHashCode(email));
-        }
-
-        return keys;
     }
 
     private sealed record Candidate(KnownPermit Permit, HolderName Name);

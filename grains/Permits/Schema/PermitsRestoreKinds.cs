@@ -292,7 +292,7 @@ internal static class PermitsRestoreKinds
             $"""
             {PermitReminderStore.Table.Drop("r.key = @key")}
             UPDATE permit_case SET starts = @starts, ends = @ends, record = @document, version = version + 1,
-              saved_at = @now, next_look = @now, import_id = NULL, imported_at = NULL
+              saved_at = @now, next_look = @now, import_id = NULL, imported_at = NULL, match_keys = @matchKeys
             WHERE key = @key;
             UPDATE permit SET ends = @ends, record = @permit WHERE key = @key;
             DELETE FROM permit_earlier_term WHERE key = @key;
@@ -308,6 +308,7 @@ internal static class PermitsRestoreKinds
                 document = DossierCodec.Encode(changed),
                 permit = DossierCodec.Encode(permit),
                 earlier = JsonSerializer.Serialize(earlier),
+                matchKeys = PermitMatchKeys.Encode(record, document.Baseline),
             }
         );
     }

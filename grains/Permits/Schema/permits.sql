@@ -18,6 +18,7 @@
 -- replaced_sheets: how often staff have replaced a lost sheet. A restore compares it, so that the lost sheet stays
 -- invalid.
 -- kind: the ID of an entered permit's kind, or NULL.
+-- match_keys: the hashes by which an import finds an entered permit (see PermitMatchKeys). NULL for any other row.
 CREATE TABLE permit_case (
   key             $key$    NOT NULL PRIMARY KEY,
   version         bigint   NOT NULL,
@@ -46,7 +47,8 @@ CREATE TABLE permit_case (
   transfers       integer  NOT NULL DEFAULT 0,
   name_key        $key$,
   replaced_sheets integer  NOT NULL DEFAULT 0,
-  kind            $key$
+  kind            $key$,
+  match_keys      $key$
 );
 
 CREATE INDEX permit_case_look ON permit_case (next_look, key) WHERE next_look IS NOT NULL;
@@ -67,6 +69,8 @@ CREATE INDEX permit_case_number ON permit_case (permit_number) WHERE permit_numb
 CREATE INDEX permit_case_reference ON permit_case (reference_key) WHERE reference_key IS NOT NULL;
 CREATE INDEX permit_case_kind ON permit_case (kind, saved_at, key) WHERE kind IS NOT NULL;
 CREATE INDEX permit_case_import ON permit_case (import_id, key, imported_at) WHERE import_id IS NOT NULL;
+-- A covering index, so that an import reads only the records that are like its rows.
+CREATE INDEX permit_case_match ON permit_case (permit_number, match_keys) WHERE match_keys IS NOT NULL;
 -- Tells the console whether there are any dossiers, without reading the permits that staff entered or imported.
 -- Only the keys of dossiers have a hyphen.
 CREATE INDEX permit_case_dossier ON permit_case (key) WHERE key LIKE '%-%';

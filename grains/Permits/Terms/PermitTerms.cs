@@ -13,11 +13,13 @@ public static class PermitTerms
     public static PermitTerm GetTerm(this PermitEntry entry) => new(entry.Starts, entry.Ends);
 
     public static PermitEntry WithTerm(this PermitEntry entry, PermitTerm term) =>
-        entry with
-        {
-            Starts = term.Starts,
-            Ends = term.Ends,
-        };
+        entry.Starts == term.Starts && entry.Ends == term.Ends
+            ? entry
+            : entry with
+            {
+                Starts = term.Starts,
+                Ends = term.Ends,
+            };
 
     /// <summary>Returns all terms, or none for a permit without dates.</summary>
     public static ImmutableArray<PermitTerm> ListTerms(this Dossier dossier) =>

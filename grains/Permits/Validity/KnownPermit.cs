@@ -58,6 +58,24 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
     /// <summary>Returns whether the permit has exactly these values, and their dates as one of its terms.</summary>
     public bool Has(PermitEntry other) => Terms.Contains(other.GetTerm()) && Entry.WithTerm(other.GetTerm()) == other;
 
+    /// <summary>Returns an equal entry that uses this permit's texts, so that an import holds each only once.</summary>
+    internal PermitEntry ShareValues(PermitEntry entry)
+    {
+        var shared = entry with
+        {
+            FirstName = Share(entry.FirstName, Entry.FirstName),
+            LastName = Share(entry.LastName, Entry.LastName),
+            Purpose = Share(entry.Purpose, Entry.Purpose),
+            Siret = Share(entry.Siret, Entry.Siret),
+            Reference = Share(entry.Reference, Entry.Reference),
+            Email = Share(entry.Email, Entry.Email),
+            Details = Share(entry.Details, Entry.Details),
+        };
+        return Share(shared, Entry);
+
+        static T Share<T>(T value, T stored) => Equals(value, stored) ? stored : value;
+    }
+
     /// <summary>Fills in the values that an entry leaves empty with the stored ones.</summary>
     public PermitEntry Merge(PermitEntry entry)
     {

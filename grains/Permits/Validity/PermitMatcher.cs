@@ -6,26 +6,23 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
     /// <summary>Bounds the work for a file in which thousands of rows have the same holder or reference.</summary>
     public const int MaxCandidates = 100;
 
-    private readonly Dictionary<long, KnownPermit> _byNumber = permits.ToDictionary(permit => permit.Number);
+    private readonly PermitIndex<long> _byNumber = new(permits, permit => permit.Number);
     private readonly ILookup<long, KnownPermit> _byFormerNumber = permits
         .SelectMany(permit => permit.Merged, (permit, merged) => (merged.Number, Permit: permit))
         .ToLookup(pair => pair.Number, pair => pair.Permit);
-    private readonly ILookup<string?, KnownPermit> _byReferenceKey = permits.ToLookup(
-        permit => RelatedPermits.GetReferenceKey(permit.Entry),
-        StringComparer.Ordinal
+    private readonly PermitIndex<string?> _byReferenceKey = new(permits, permit =>
+        RelatedPermits.GetReferenceKey(permit.Entry)
     );
-    private readonly ILookup<PermitEntry, KnownPermit> _byValues = permits.ToLookup(permit => permit.Entry);
-    private readonly ILookup<string?, KnownPermit> _byReference = permits.ToLookup(
+    private readonly PermitIndex<PermitEntry> _byValues = new(permits, permit => permit.Entry);
+    private readonly PermitIndex<string?> _byReference = new(
+        permits,
         permit => permit.Entry.Reference,
         StringComparer.OrdinalIgnoreCase
     );
-    private readonly ILookup<(string, DateOnly?, DateOnly), KnownPermit> _byHolder = permits.ToLookup(permit =>
+    private readonly PermitIndex<(string, DateOnly?, DateOnly)> _byHolder = new(permits, permit =>
         GetHolderAndStart(permit.Entry)
     );
-    private readonly ILookup<string, KnownPermit> _byName = permits.ToLookup(
-        permit => GetName(permit.Entry),
-        StringComparer.Ordinal
-    );
+    private readonly PermitIndex<string> _byName = new(permits, permit => GetName(permit.Entry));
 
     /// <summary>A correction changes the date of birth or a part of the name. Anything else is asked.</summary>
     public static bool HasSameHolder(PermitEntry one, PermitEntry other) =>
@@ -50,10 +47,10 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
     {
         if (number is { } given)
         {
-            return _byNumber.GetValueOrDefault(given) ?? _byFormerNumber[given].FirstOrDefault();
+            return _byNumber.Find(given).FirstOrDefault() ?? _byFormerNumber[given].FirstOrDefault();
         }
 
-        return _byValues[entry].FirstOrDefault()
+        return _byValues.Find(entry).FirstOrDefault()
             ?? ListWithReference(entry)
                 .Where(permit => permit.HasSameTerm(entry) && PermitKinds.AreCompatible(permit.Entry, entry))
                 .Where(permit => isTaken?.Invoke(permit) != true)
@@ -79,7 +76,8 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
             return null;
         }
 
-        var candidates = _byReferenceKey[key]
+        var candidates = _byReferenceKey
+            .Find(key)
             .Take(MaxCandidates)
             .Where(permit => PermitKinds.AreCompatible(permit.Entry, entry))
             .ToList();
@@ -98,12 +96,13 @@ public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         permit.Terms.Any(term => term.Starts == entry.Starts);
 
     private IEnumerable<KnownPermit> ListWithReference(PermitEntry entry) =>
-        entry.Reference is null ? [] : _byReference[entry.Reference].Take(MaxCandidates);
+        entry.Reference is null ? [] : _byReference.Find(entry.Reference).Take(MaxCandidates);
 
     /// <remarks>The likeliest permits come first, so that namesakes cannot crowd them out.</remarks>
     private IEnumerable<KnownPermit> ListWithHolder(PermitEntry entry) =>
-        _byHolder[GetHolderAndStart(entry)]
-            .Concat(_byName[GetName(entry)])
+        _byHolder
+            .Find(GetHolderAndStart(entry))
+            .Concat(_byName.Find(GetName(entry)))
             .Take(MaxCandidates)
             .Where(permit => permit.MayBeBornOn(entry.BirthDate));
 

@@ -193,8 +193,29 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
     }
 
     /// <summary>Reads the permits that staff have entered or imported, without samples.</summary>
-    public IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>
+    internal IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>
         ReadManualDocumentsAsync(cancellationToken).Select(ToPermit);
+
+    /// <summary>Reads the entered or imported permits that have these numbers, in the order of their keys.</summary>
+    internal async IAsyncEnumerable<RegisteredPermit> ReadManualAsync(
+        IEnumerable<long> numbers,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        foreach (var keys in numbers.Select(ManualPermits.GetKey).Order(StringComparer.Ordinal).Chunk(PageSize))
+        {
+            var records = await tables.ListAsync<byte[]>(
+                $"SELECT record FROM permit_case WHERE key IN {tables.JsonValuesSql("@keys")} ORDER BY key",
+                new { keys = ColumnTypes.ToJson(keys) },
+                cancellationToken
+            );
+            var documents = records.Select(record => DossierCodec.DecodeOrNull<DossierStore.Document>(record));
+            foreach (var document in documents.OfType<DossierStore.Document>())
+            {
+                yield return ToPermit(document);
+            }
+        }
+    }
 
     /// <summary>Returns whether there is a permit that is not sample data.</summary>
     public ValueTask<bool> HasOwnPermitAsync(CancellationToken cancellationToken) =>

@@ -3,26 +3,24 @@ namespace Actors.Permits;
 /// <summary>Finds the permits with the same holder or reference. Forms and imports share this rule.</summary>
 public sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
 {
-    private readonly ILookup<string?, KnownPermit> _byReference = permits.ToLookup(
-        permit => GetReferenceKey(permit.Entry),
-        StringComparer.Ordinal
-    );
-    private readonly ILookup<string, KnownPermit> _byName = permits.ToLookup(
-        permit => GetNameKey(permit.Entry),
-        StringComparer.Ordinal
-    );
+    private readonly PermitIndex<string?> _byReference = new(permits, permit => GetReferenceKey(permit.Entry));
+    private readonly PermitIndex<string> _byName = new(permits, permit => GetNameKey(permit.Entry));
 
     /// <summary>References are the same if the public check does not tell them apart.</summary>
     public static string? GetReferenceKey(PermitEntry entry) =>
-        entry.Reference is { } reference ? PermitReferences.GetKey(reference) ?? NameKey.From(reference) : null;
+        entry.Reference is { } reference ? GetReferenceKey(reference) : null;
+
+    internal static string GetReferenceKey(string reference) =>
+        PermitReferences.GetKey(reference) ?? NameKey.From(reference);
 
     public IEnumerable<KnownPermit> List(PermitEntry entry)
     {
-        var namesakes = _byName[GetNameKey(entry)]
+        var namesakes = _byName
+            .Find(GetNameKey(entry))
             .Take(PermitMatcher.MaxCandidates)
             .Where(permit => permit.MayBeBornOn(entry.BirthDate));
         return GetReferenceKey(entry) is { } key
-            ? _byReference[key].Take(PermitMatcher.MaxCandidates).Concat(namesakes)
+            ? _byReference.Find(key).Take(PermitMatcher.MaxCandidates).Concat(namesakes)
             : namesakes;
     }
 

@@ -25,6 +25,9 @@ public static partial class FormattedNumbers
     /// <summary>Returns whether a cell would lose something if it were read as a number.</summary>
     public static bool IsFormatted(string cell) => Unformat(cell) != cell;
 
+    /// <summary>Returns whether a cell counts for or against a number format in its column.</summary>
+    public static bool IsMarked(string cell) => cell is ['=' or '\'' or '’', ..] || IsPunctuated(cell);
+
     /// <summary>Returns the stored identifiers that have a spreadsheet's format, by their plain digits.</summary>
     public static Dictionary<string, string> FindFormatted(IEnumerable<string> stored)
     {

@@ -7,10 +7,7 @@ internal sealed class NumberColumn
 
     public NumberColumn(IEnumerable<string> cells)
     {
-        var marked = cells
-            .Where(cell => cell is ['=' or '\'' or '’', ..] || FormattedNumbers.IsPunctuated(cell))
-            .Distinct(StringComparer.Ordinal)
-            .ToList();
+        var marked = cells.Where(FormattedNumbers.IsMarked).Distinct(StringComparer.Ordinal).ToList();
         Wrapped = marked.FindAll(cell => FormattedNumbers.Unwrap(cell) != cell);
         var punctuated = marked.FindAll(cell => FormattedNumbers.IsPunctuated(FormattedNumbers.Unwrap(cell)));
         Formatted = punctuated.FindAll(cell => FormattedNumbers.Unformat(cell) != FormattedNumbers.Unwrap(cell));

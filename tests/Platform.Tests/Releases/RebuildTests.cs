@@ -17,6 +17,7 @@ public sealed class RebuildTests
     )]
     [InlineData("ticket-email-names", "tally_outbox", "name_key = ''")]
     [InlineData("sent-times", "tally_outbox", "times = NULL, sent_times = NULL WHERE message IS NULL AND state < 3")]
+    [InlineData("permit-match", "permit_case", "match_keys = NULL")]
     [InlineData("permit-list", "permit_case", "permit_number = NULL, search_text = NULL, reference_key = NULL")]
     public async Task Rebuild_OfEmptiedColumns_RestoresTheirValues(string name, string table, string emptying)
     {

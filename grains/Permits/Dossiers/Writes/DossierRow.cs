@@ -9,7 +9,7 @@ internal static class DossierRow
         + "state smallint, initiated_at bigint, received_at bigint, processed_at bigint, starts integer, "
         + "ends integer, nationality text, faults bytea, origin text, record bytea, permit_number bigint, "
         + "search_text text, withdrawn boolean, import_id text, imported_at bigint, reference_key text, "
-        + "transfers integer, name_key text, replaced_sheets integer, kind text";
+        + "transfers integer, name_key text, replaced_sheets integer, kind text, match_keys text";
 
     public const string AlertColumns =
         "key text, code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
@@ -53,6 +53,7 @@ internal static class DossierRow
             NameKey = DossierColumns.GetNameKey(record),
             stored.ReplacedSheets,
             record.Kind,
+            MatchKeys = PermitMatchKeys.Encode(record, stored.Baseline),
         };
     }
 

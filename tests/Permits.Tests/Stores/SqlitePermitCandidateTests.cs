@@ -1,0 +1,3 @@
+namespace Actors.Permits.Tests.Stores;
+
+public sealed class SqlitePermitCandidateTests : PermitCandidateConformance<SqliteHarness>;

@@ -1,0 +1,5 @@
+using Actors.Permits.Tests.Stores;
+
+namespace Actors.SystemTests.Storage;
+
+public sealed class PostgresPermitCandidateTests : PermitCandidateConformance<PostgresHarness>;
