@@ -43,6 +43,7 @@ public static partial class StorageServiceCollectionExtensions
                 Path.GetFullPath(dataPath),
                 (SqliteTables)provider.GetRequiredService<Tables>(),
                 (SqliteOrleansDatabase)provider.GetRequiredService<OrleansDatabase>(),
+                provider.GetRequiredService<JobRunStore>(),
                 provider.GetRequiredService<DateGuard>(),
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetService<ILogger<StorageScrubber>>() ?? NullLogger<StorageScrubber>.Instance

@@ -4,12 +4,8 @@ using SQLitePCL;
 
 namespace Actors.Storage;
 
-/// <summary>Rebuilds one SQLite file from its live rows, and empties its write-ahead log.</summary>
-/// <remarks>
-/// <c>PRAGMA secure_delete</c> is no alternative to <c>VACUUM</c>. It misses the copies that rebalancing a B-tree
-/// leaves in the unused part of a page, and everything that an earlier version deleted. <c>VACUUM</c> may renumber
-/// implicit rowids, so no query may rely on them.
-/// </remarks>
+/// <summary>Empties the write-ahead log of one SQLite file, or also rebuilds the file from its live rows.</summary>
+/// <remarks><c>VACUUM</c> may renumber implicit rowids, so no query may rely on them.</remarks>
 internal sealed class SqliteFileScrubber(string file, ISqliteWriter writer)
 {
     /// <summary>Up to this size, the temporary copy is built in memory instead of the temporary folder.</summary>
@@ -27,9 +23,25 @@ internal sealed class SqliteFileScrubber(string file, ISqliteWriter writer)
         return GetUsedBytes(connection);
     }
 
+    /// <summary>Replaces the file's pages with their latest versions in the log, and discards the older ones.</summary>
+    /// <returns>False if a long read or another process prevented it.</returns>
+    /// <exception cref="SqliteException">The file is damaged, or the disk is full.</exception>
+    public async Task<bool> TryEmptyLogAsync(CancellationToken cancellationToken)
+    {
+        await using var connection = Connect();
+        try
+        {
+            return await TryEmptyLogAsync(connection, cancellationToken);
+        }
+        catch (SqliteException exception) when (exception.SqliteErrorCode == raw.SQLITE_BUSY)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Returns false if a long read, another process or a waiting request prevented the work.</summary>
     /// <exception cref="SqliteException">The file is damaged, or a disk is full.</exception>
-    public async Task<bool> TryScrubAsync(CancellationToken cancellationToken)
+    public async Task<bool> TryRebuildAsync(CancellationToken cancellationToken)
     {
         await using var connection = Connect();
         try

@@ -1,17 +1,23 @@
+using Actors.Jobs;
 using Actors.Operations;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Storage;
 
-/// <summary>Decides when the SQLite files can be rebuilt, and rebuilds them.</summary>
+/// <summary>Removes remnants from the SQLite files, and decides when the files can be rebuilt.</summary>
 /// <remarks>
+/// Every writer overwrites what it deletes (<see cref="SqliteDatabase.WriterSettingsSql"/>), so only the write-ahead
+/// logs have to be emptied. That holds once a rebuild is on record, because an upgrade removes the record.
+/// <para>
 /// A rebuild blocks writes for about a second per 100 MB. A small database is therefore rebuilt at once. A large one
 /// waits for a pause in scanning, and is rebuilt at most every ten minutes.
+/// </para>
 /// </remarks>
 internal sealed partial class SqliteScrubber(
     string dataPath,
     SqliteTables tables,
     SqliteOrleansDatabase state,
+    JobRunStore runs,
     DateGuard dates,
     TimeProvider time,
     ILogger logger
@@ -28,27 +34,42 @@ internal sealed partial class SqliteScrubber(
         new(Path.Combine(dataPath, SqliteDatabase.StateFileName), state),
         new(Path.Combine(dataPath, SqliteDatabase.TablesFileName), tables),
     ];
-    private long? _pausedAt;
+    private readonly Pause _logPause = new(time);
+    private readonly Pause _rebuildPause = new(time);
     private volatile Append _lastAppend = new(Position: -1, SeenTimestamp: 0);
 
     /// <summary>The size of both files together up to which the database counts as small.</summary>
     public long MaxSmallBytes { get; init; } = 32 << 20;
 
-    public override async Task<bool> TryScrubAsync(CancellationToken cancellationToken)
+    public override Task<bool> TryScrubAsync(CancellationToken cancellationToken) =>
+        TryRunAsync(isRebuild: false, cancellationToken);
+
+    public void Dispose() => _lock.Dispose();
+
+    internal override Task<bool> TryRebuildAsync(CancellationToken cancellationToken) =>
+        TryRunAsync(isRebuild: true, cancellationToken);
+
+    private async Task<bool> TryRunAsync(bool isRebuild, CancellationToken cancellationToken)
     {
         await _lock.WaitAsync(cancellationToken);
+        var pause = _logPause;
         try
         {
-            if (_pausedAt is { } pausedAt && time.GetElapsedTime(pausedAt) < s_pause)
+            var needsRebuild = isRebuild
+                || await runs.FindLastRunAsync(StorageScrubJob.JobName, cancellationToken) is null;
+            pause = needsRebuild ? _rebuildPause : _logPause;
+            if (pause.IsActive || !await TryDeleteCopiesAsync(cancellationToken))
             {
                 return false;
             }
 
-            return await TryScrubFilesAsync(cancellationToken);
+            return needsRebuild
+                ? await TryRebuildFilesAsync(cancellationToken)
+                : await TryEmptyLogsAsync(cancellationToken);
         }
         catch (Exception exception) when (exception is SqliteException or IOException or UnauthorizedAccessException)
         {
-            _pausedAt = time.GetTimestamp();
+            pause.Start();
             LogFailed(logger, exception.Message);
             return false;
         }
@@ -58,12 +79,7 @@ internal sealed partial class SqliteScrubber(
         }
     }
 
-    public void Dispose() => _lock.Dispose();
-
-    internal override async Task<bool> IsCheapAsync(CancellationToken cancellationToken) =>
-        GetUsedBytes() <= MaxSmallBytes && await IsQuietAsync(cancellationToken);
-
-    private async Task<bool> TryScrubFilesAsync(CancellationToken cancellationToken)
+    private async Task<bool> TryDeleteCopiesAsync(CancellationToken cancellationToken)
     {
         // A running backup holds a copy of the data from before the deletion.
         if (!BackupWorkFolder.TryDelete(dataPath))
@@ -76,7 +92,26 @@ internal sealed partial class SqliteScrubber(
             DeleteExpiredCopies();
         }
 
-        var usedBytes = GetUsedBytes();
+        return true;
+    }
+
+    private async Task<bool> TryEmptyLogsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var file in _files)
+        {
+            if (!await file.TryEmptyLogAsync(cancellationToken))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private async Task<bool> TryRebuildFilesAsync(CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetUtcNow();
+        var usedBytes = _files.Sum(file => file.GetUsedBytes());
         if (usedBytes > MaxSmallBytes)
         {
             if (!await IsQuietAsync(cancellationToken))
@@ -84,18 +119,19 @@ internal sealed partial class SqliteScrubber(
                 return false;
             }
 
-            _pausedAt = time.GetTimestamp();
+            _rebuildPause.Start();
         }
 
         EnsureDiskSpace(usedBytes);
         foreach (var file in _files)
         {
-            if (!await file.TryScrubAsync(cancellationToken))
+            if (!await file.TryRebuildAsync(cancellationToken))
             {
                 return false;
             }
         }
 
+        await runs.SaveLastRunAsync(StorageScrubJob.JobName, startedAt, cancellationToken);
         return true;
     }
 
@@ -110,8 +146,6 @@ internal sealed partial class SqliteScrubber(
             LogCopyNotDeleted(logger, exception.Message);
         }
     }
-
-    private long GetUsedBytes() => _files.Sum(file => file.GetUsedBytes());
 
     /// <summary>Throws unless there is room for the temporary copy and for a second copy in the log.</summary>
     private void EnsureDiskSpace(long usedBytes)
@@ -151,4 +185,14 @@ internal sealed partial class SqliteScrubber(
     private static partial void LogCopyNotDeleted(ILogger logger, string problem);
 
     private sealed record Append(long Position, long SeenTimestamp);
+
+    /// <summary>Holds back one kind of work. A disk that is too full for a rebuild must not delay erasures.</summary>
+    private sealed class Pause(TimeProvider time)
+    {
+        private long? _startedAt;
+
+        public bool IsActive => _startedAt is { } startedAt && time.GetElapsedTime(startedAt) < s_pause;
+
+        public void Start() => _startedAt = time.GetTimestamp();
+    }
 }

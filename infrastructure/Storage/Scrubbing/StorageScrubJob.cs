@@ -3,8 +3,8 @@ using Actors.Jobs;
 namespace Actors.Storage;
 
 /// <summary>
-/// Removes the remnants of what retention and ordinary deletions have deleted. It does so daily and, while that is
-/// cheap, also within an hour of a deletion.
+/// Removes the remnants of what retention and ordinary deletions have deleted. It rebuilds the files daily, and
+/// scrubs them within an hour of a deletion if that delays no scan.
 /// </summary>
 public sealed class StorageScrubJob(
     StorageScrubber scrubber,
@@ -15,14 +15,16 @@ public sealed class StorageScrubJob(
     ILogger<StorageScrubJob> logger
 ) : ClusterJob(TimeSpan.FromMinutes(1), scheduler, time, logger)
 {
-    private const string JobName = nameof(StorageScrubJob);
+    /// <summary>The name under which <see cref="JobRunStore"/> has the last rebuild.</summary>
+    internal const string JobName = nameof(StorageScrubJob);
 
     private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(1);
 
-    /// <summary>A busy server deletes rows often, and each rebuild writes the whole database twice.</summary>
+    /// <summary>A busy server deletes rows often, and each scrub makes writes wait briefly.</summary>
     private static readonly TimeSpan s_minInterval = TimeSpan.FromHours(1);
 
     private long _scrubbedDeletions;
+    private DateTimeOffset _scrubbedAt;
     private DateTimeOffset? _postponedSince;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
@@ -34,20 +36,30 @@ public sealed class StorageScrubJob(
     internal async Task ScrubIfDueAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
-        var lastScrub = await runs.FindLastRunAsync(JobName, cancellationToken);
-        var age = (now - (lastScrub ?? DateTimeOffset.MinValue)).Duration();
+        var lastRebuild = await runs.FindLastRunAsync(JobName, cancellationToken);
         var deletions = tables.DeletionCount;
-        var hasRemnants = deletions != _scrubbedDeletions && age >= s_minInterval;
-        if (age < s_maxInterval && !(hasRemnants && await scrubber.IsCheapAsync(cancellationToken)))
+        if ((now - (lastRebuild ?? DateTimeOffset.MinValue)).Duration() < s_maxInterval)
         {
+            _postponedSince = null;
+            var isDue = deletions != _scrubbedDeletions && (now - _scrubbedAt).Duration() >= s_minInterval;
+            if (
+                isDue
+                && await scrubber.IsQuietAsync(cancellationToken)
+                && await scrubber.TryScrubAsync(cancellationToken)
+            )
+            {
+                _scrubbedDeletions = deletions;
+                _scrubbedAt = now;
+            }
+
             return;
         }
 
-        if (await scrubber.TryScrubAsync(cancellationToken))
+        if (await scrubber.TryRebuildAsync(cancellationToken))
         {
             _scrubbedDeletions = deletions;
+            _scrubbedAt = now;
             _postponedSince = null;
-            await runs.SaveLastRunAsync(JobName, now, cancellationToken);
             return;
         }
 

@@ -10,8 +10,9 @@ public class StorageScrubber
     /// <returns>False if that is not possible now. Call the method again later.</returns>
     public virtual Task<bool> TryScrubAsync(CancellationToken cancellationToken) => Task.FromResult(true);
 
-    /// <summary>Returns whether scrubbing now would take only a moment and delay no scan.</summary>
-    internal virtual Task<bool> IsCheapAsync(CancellationToken cancellationToken) => Task.FromResult(true);
+    /// <summary>Rewrites the files from their live rows, which also removes what other programs have left.</summary>
+    /// <returns>False if that is not possible now. Call the method again later.</returns>
+    internal virtual Task<bool> TryRebuildAsync(CancellationToken cancellationToken) => Task.FromResult(true);
 
     /// <summary>Returns whether no ticket has been scanned or changed for a minute.</summary>
     internal virtual Task<bool> IsQuietAsync(CancellationToken cancellationToken) => Task.FromResult(true);

@@ -18,11 +18,14 @@ internal sealed class SqliteDatabase : IDisposable
     /// <summary>The marker file that exists while a restore is replacing the database files.</summary>
     public const string RestoreMarkerFileName = "restore.incomplete";
 
-    /// <summary>
-    /// Makes a connection flush the drive's own cache too, which fsync(2) on macOS does not. Other systems ignore it.
-    /// See https://sqlite.org/pragma.html#pragma_fullfsync.
-    /// </summary>
-    public const string FullFlushSql = "PRAGMA fullfsync = ON";
+    /// <summary>The settings of every connection that can write. A file that is attached later inherits them.</summary>
+    /// <remarks>
+    /// <c>fullfsync</c> flushes the drive's own cache too, which fsync(2) on macOS does not. Other systems ignore it.
+    /// <c>secure_delete</c> overwrites what is deleted or moved with zeros, on which erasures rely. Before SQLite 3.55,
+    /// it missed the copies that rebalancing a B-tree leaves in a page (<c>rebuildPage</c> in btree.c).
+    /// See https://sqlite.org/pragma.html.
+    /// </remarks>
+    public const string WriterSettingsSql = "PRAGMA fullfsync = ON; PRAGMA secure_delete = ON";
 
     private const string LockFileName = "actors.lock";
     private const string PidFileName = "actors.pid";
@@ -103,7 +106,7 @@ internal sealed class SqliteDatabase : IDisposable
             }.ToString()
         );
         connection.Open();
-        connection.Execute(FullFlushSql);
+        connection.Execute(WriterSettingsSql);
         return connection;
     }
 

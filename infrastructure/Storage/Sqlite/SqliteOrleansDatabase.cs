@@ -100,6 +100,8 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, ID
 
     private sealed class SqliteDataSource(string file) : DbDataSource
     {
+        private const string SettingsSql = $"PRAGMA synchronous = NORMAL; {SqliteDatabase.WriterSettingsSql}";
+
         public override string ConnectionString { get; } = SqliteDatabase.GetConnectionString(file);
 
         protected override DbConnection CreateDbConnection()
@@ -109,7 +111,7 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, ID
             {
                 if (change.CurrentState is ConnectionState.Open)
                 {
-                    ((SqliteConnection)sender!).Execute($"PRAGMA synchronous = NORMAL; {SqliteDatabase.FullFlushSql}");
+                    ((SqliteConnection)sender!).Execute(SettingsSql);
                 }
             };
             return connection;

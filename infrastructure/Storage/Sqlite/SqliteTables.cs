@@ -43,7 +43,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             new ReadConnectionPolicy(connectionString)
         );
         _writeConnection.Open();
-        _writeConnection.Execute(SqliteDatabase.FullFlushSql);
+        _writeConnection.Execute(SqliteDatabase.WriterSettingsSql);
         _writeConnection.Execute(
             $"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
                 + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : "")

@@ -95,7 +95,7 @@ internal sealed class SqliteUpgrade(string folder)
     private static void DropCopy(SqliteConnection connection)
     {
         var drops = string.Concat(s_stateTables.Select(table => $"DROP TABLE upgraded_{table}; "));
-        connection.Execute($"PRAGMA secure_delete = ON; BEGIN; {drops} COMMIT");
+        connection.Execute($"BEGIN; {drops} COMMIT");
     }
 
     private static void ThrowIfDamaged(SqliteConnection connection)

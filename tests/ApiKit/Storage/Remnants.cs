@@ -5,7 +5,7 @@ namespace Actors.ApiKit;
 /// <summary>Leaves the remnants of deleted rows in a database, and finds them in raw files.</summary>
 internal static class Remnants
 {
-    private const string Marker = "Zyxwvut";
+    public const string Marker = "Zyxwvut";
 
     /// <summary>Writes and deletes a table row and a grain's state.</summary>
     public static async Task LeaveAsync(IServiceProvider services)

@@ -62,8 +62,33 @@ public sealed class SqliteScrubberTests : IDisposable
     }
 
     [Fact]
-    public async Task TryScrub_WhileAReadHoldsOldPages_ReturnsFalse()
+    public async Task TryScrub_BeforeTheFirstRebuild_RemovesWhatAWriterWithoutSecureDeleteLeft()
     {
+        await using (var earlier = _installation.ConnectToSqlite())
+        {
+            await earlier.ExecuteAsync(
+                "INSERT INTO setting VALUES ('remnant', @value); DELETE FROM setting WHERE name = 'remnant'",
+                new { value = Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat(Remnants.Marker, 50_000))) }
+            );
+        }
+
+        Assert.NotEmpty(Remnants.FindFiles(_folder.Path));
+
+        Assert.True(await Scrubber.TryScrubAsync(Cancellation));
+
+        Assert.Empty(Remnants.FindFiles(_folder.Path));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task TryScrub_WhileAReadHoldsOldPages_ReturnsFalse(bool isRebuilt)
+    {
+        if (isRebuilt)
+        {
+            Assert.True(await Scrubber.TryRebuildAsync(Cancellation));
+        }
+
         await using (var reader = _installation.ConnectToSqlite())
         {
             await reader.ExecuteScalarAsync("BEGIN; SELECT count(*) FROM mail");
@@ -89,12 +114,13 @@ public sealed class SqliteScrubberTests : IDisposable
     }
 
     [Fact]
-    public async Task TryScrub_LargeDatabase_WaitsForAPauseInScanningAndIsRateLimited()
+    public async Task TryRebuild_LargeDatabase_WaitsForAPauseInScanningAndIsRateLimited()
     {
         using var scrubber = new SqliteScrubber(
             _folder.Path,
             (SqliteTables)_services.GetRequiredService<Tables>(),
             (SqliteOrleansDatabase)_services.GetRequiredService<OrleansDatabase>(),
+            _services.GetRequiredService<JobRunStore>(),
             _services.GetRequiredService<DateGuard>(),
             Clock,
             NullLogger.Instance
@@ -103,18 +129,23 @@ public sealed class SqliteScrubberTests : IDisposable
             MaxSmallBytes = 0,
         };
         await _services.GetRequiredService<ITallyLog>().AppendAsync(SampleScanLogRows.Create());
+        Assert.False(await scrubber.TryRebuildAsync(Cancellation));
         Assert.False(await scrubber.TryScrubAsync(Cancellation));
 
         Clock.Advance(TimeSpan.FromMinutes(2));
-        Assert.True(await scrubber.TryScrubAsync(Cancellation));
-        Assert.False(await scrubber.TryScrubAsync(Cancellation));
+        Assert.True(await scrubber.TryRebuildAsync(Cancellation));
+        Assert.False(await scrubber.TryRebuildAsync(Cancellation));
 
         Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.True(await scrubber.TryRebuildAsync(Cancellation));
+
+        // Without a rebuild, neither the pause nor a scan holds back an erasure.
+        await _services.GetRequiredService<ITallyLog>().AppendAsync(SampleScanLogRows.Create());
         Assert.True(await scrubber.TryScrubAsync(Cancellation));
     }
 
     [Fact]
-    public async Task TryScrub_WhenARequestHasWaitedTooLong_GivesWay()
+    public async Task TryRebuild_WhenARequestHasWaitedTooLong_GivesWay()
     {
         await _services
             .GetRequiredService<Tables>()
@@ -128,7 +159,7 @@ public sealed class SqliteScrubberTests : IDisposable
             );
         var file = Path.Combine(_folder.Path, SqliteDatabase.TablesFileName);
 
-        Assert.False(await new SqliteFileScrubber(file, new BusyWriter(Clock)).TryScrubAsync(Cancellation));
+        Assert.False(await new SqliteFileScrubber(file, new BusyWriter(Clock)).TryRebuildAsync(Cancellation));
 
         Assert.NotNull(await _services.GetRequiredService<SettingStore>().ReadAsync("5000", Cancellation));
     }
@@ -147,6 +178,7 @@ public sealed class SqliteScrubberTests : IDisposable
             NullLogger<StorageScrubJob>.Instance
         );
         await job.ScrubIfDueAsync(Cancellation);
+        var rebuiltAt = Clock.GetUtcNow();
         await Remnants.LeaveAsync(_services);
         await job.ScrubIfDueAsync(Cancellation);
         Assert.NotEmpty(Remnants.FindFiles(_folder.Path));
@@ -155,13 +187,13 @@ public sealed class SqliteScrubberTests : IDisposable
         await job.ScrubIfDueAsync(Cancellation);
         Assert.Empty(Remnants.FindFiles(_folder.Path));
 
-        var scrubbedAt = Clock.GetUtcNow();
-        Clock.Advance(TimeSpan.FromHours(23));
+        Clock.Advance(TimeSpan.FromHours(22));
         await runs.SaveLastRunAsync("SomeRetention", Clock.GetUtcNow(), Cancellation);
         await tables.WriteAsync("DELETE FROM setting WHERE name = 'absent'", parameters: null, Cancellation);
         await tables.ProbeAsync(Cancellation);
         await job.ScrubIfDueAsync(Cancellation);
-        Assert.Equal(scrubbedAt, await runs.FindLastRunAsync(nameof(StorageScrubJob), Cancellation));
+        Assert.NotEqual(0, new FileInfo(Path.Combine(_folder.Path, "actors.db-wal")).Length);
+        Assert.Equal(rebuiltAt, await runs.FindLastRunAsync(nameof(StorageScrubJob), Cancellation));
 
         Clock.Advance(TimeSpan.FromHours(1));
         await job.ScrubIfDueAsync(Cancellation);
