@@ -41,6 +41,15 @@ public static partial class MailAddresses
         return (address ?? text).ToLowerInvariant();
     }
 
+    /// <summary>Returns the filter for the rows that may have one of these results of <see cref="GetKey"/>.</summary>
+    public static TextFilter CreateFilter(IEnumerable<string> keys) =>
+        TextFilter.ForAny(keys.Select(key => new SearchWord(key)));
+
+    /// <summary>Returns the SQL condition that the <see cref="GetKey"/> of an address may pass a filter.</summary>
+    /// <remarks>The key of an address that is not ASCII has other letters, because its domain is encoded.</remarks>
+    public static string KeyPassesSql(Tables tables, string parameter, string address) =>
+        $"({TextFilter.ToSql(tables, parameter, address)} OR length({address}) <> octet_length({address}))";
+
     /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

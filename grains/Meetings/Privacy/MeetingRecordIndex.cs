@@ -83,12 +83,13 @@ internal sealed class MeetingRecordIndex(Tables tables)
         CancellationToken cancellationToken
     )
     {
+        // The subquery is slow, so the longest pattern rules out most rows first.
         var all = patterns.ToList();
         var nameSql =
             all.Count == 0
                 ? "false"
-                : $"NOT EXISTS (SELECT 1 FROM {tables.JsonValuesSql("@patterns")} AS pattern "
-                    + "WHERE search_key NOT LIKE pattern.value)";
+                : $"(search_key LIKE @longest AND NOT EXISTS (SELECT 1 FROM {tables.JsonValuesSql("@patterns")} "
+                    + "AS pattern WHERE search_key NOT LIKE pattern.value))";
         return tables.ListAsync<MeetingRecord>(
             $"""
             {s_selectSql} WHERE {kindSql} AND (email = @email OR user_id = @Text OR link_id = @Text OR {nameSql})
@@ -99,6 +100,7 @@ internal sealed class MeetingRecordIndex(Tables tables)
                 query.Text,
                 email = query.Text.ToLowerInvariant(),
                 patterns = JsonSerializer.Serialize(all),
+                longest = all.MaxBy(pattern => pattern.Length) ?? "",
             },
             cancellationToken
         );

@@ -23,7 +23,7 @@ internal sealed class BulkMessageHandler(
         var match = new PersonMatch(query.Text);
         var found = new List<PersonalRecord>();
         var usualTexts = (await store.ListUsualTextsAsync(cancellationToken)).ToAsyncEnumerable();
-        await foreach (var message in store.ReadNewestAsync(cancellationToken).Concat(usualTexts))
+        await foreach (var message in store.ReadNewestAsync(match.CreateFilter(), cancellationToken).Concat(usualTexts))
         {
             var content = NotificationContentCodec.DecodeOrNull(message.Content);
             if (content is not null && match.IsMatch([content.Summary, content.Body]))

@@ -30,12 +30,20 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages, Not
             cancellationToken
         );
 
-    public IAsyncEnumerable<BulkMessageRow> ReadNewestAsync(CancellationToken cancellationToken) =>
+    public IAsyncEnumerable<BulkMessageRow> ReadNewestAsync(TextFilter filter, CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<BulkMessageRow>(last =>
                 tables.ListAsync<BulkMessageRow>(
-                    $"{SelectSql} AND (created, id) < (@created, @id) ORDER BY created DESC, id DESC LIMIT {BatchSize}",
-                    new { created = last?.Created ?? DateTimeOffset.MaxValue, id = last?.Id ?? "" },
+                    $"""
+                    {SelectSql} AND (created, id) < (@created, @id) AND {TextFilter.ToSql(tables, "@filter", "content")}
+                    ORDER BY created DESC, id DESC LIMIT {BatchSize}
+                    """,
+                    new
+                    {
+                        created = last?.Created ?? DateTimeOffset.MaxValue,
+                        id = last?.Id ?? "",
+                        filter = filter.Parameter,
+                    },
                     cancellationToken
                 )
             )

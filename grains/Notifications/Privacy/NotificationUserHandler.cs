@@ -28,7 +28,7 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
         // The name in a message may not be the recipient's. Each result includes the message's title, so that staff
         // can check who is meant.
         var match = new PersonMatch(query.Text);
-        await foreach (var message in data.ReadDirectMessagesAsync(cancellationToken))
+        await foreach (var message in data.ReadDirectMessagesAsync(match.CreateFilter(), cancellationToken))
         {
             if (
                 message.FindRecipient() is not { } user

@@ -67,7 +67,11 @@ public sealed class UserDataStore(Tables tables, MessageStore messages, Notifica
     }
 
     /// <summary>Reads the newest messages that were sent to one user, or to a list of only one.</summary>
-    public IAsyncEnumerable<DirectMessage> ReadDirectMessagesAsync(CancellationToken cancellationToken) =>
+    /// <param name="filter">Applies to the content, the ID and the reference.</param>
+    public IAsyncEnumerable<DirectMessage> ReadDirectMessagesAsync(
+        TextFilter filter,
+        CancellationToken cancellationToken
+    ) =>
         KeysetPaging
             .ReadAsync<DirectMessage>(last =>
                 tables.ListAsync<DirectMessage>(
@@ -76,9 +80,15 @@ public sealed class UserDataStore(Tables tables, MessageStore messages, Notifica
                       (SELECT u.users FROM push_message_users u WHERE u.message = m.id AND u.chunk = 0) AS users
                     FROM push_message m
                     WHERE (created, id) < (@created, @id) AND (coalesce(user_id, '') <> '' OR total = 1)
+                      AND {TextFilter.ToSql(tables, "@filter", "content", "id", "reference")}
                     ORDER BY created DESC, id DESC LIMIT {BatchSize}
                     """,
-                    new { created = last?.Created ?? DateTimeOffset.MaxValue, id = last?.Id ?? "" },
+                    new
+                    {
+                        created = last?.Created ?? DateTimeOffset.MaxValue,
+                        id = last?.Id ?? "",
+                        filter = filter.Parameter,
+                    },
                     cancellationToken
                 )
             )

@@ -214,13 +214,27 @@ public sealed class DossierStore(Tables tables, Totals totals) : IDisposable
         }
     }
 
-    /// <summary>Reads all dossiers, ordered by key. A dossier that cannot be decoded is skipped.</summary>
-    internal IAsyncEnumerable<Document> ReadAllAsync(CancellationToken cancellationToken) =>
+    /// <summary>Reads the dossiers that may pass a filter, by key. One that cannot be decoded is skipped.</summary>
+    /// <remarks>
+    /// A baseline can pair its first name with a last name that precedes it in the record, where the filter would miss
+    /// a word that spans both. The few dossiers whose baseline has values are therefore always read.
+    /// </remarks>
+    internal IAsyncEnumerable<Document> SearchAsync(TextFilter filter, CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<RecordRow>(last =>
                 tables.ListAsync<RecordRow>(
-                    "SELECT key, record FROM permit_case WHERE key > @after ORDER BY key LIMIT 1000",
-                    new { after = last?.Key ?? "" },
+                    $"""
+                    SELECT key, record FROM permit_case
+                    WHERE key > @after AND ({TextFilter.ToSql(tables, "@filter", "record")}
+                      {(tables.IsPostgres ? "" : "OR instr(record, @baseline)")})
+                    ORDER BY key LIMIT 1000
+                    """,
+                    new
+                    {
+                        after = last?.Key ?? "",
+                        filter = filter.Parameter,
+                        baseline = "differing\":[{"u8.ToArray(),
+                    },
                     cancellationToken
                 )
             )

@@ -38,7 +38,7 @@ internal sealed class DossierHandler(
     {
         var match = new PersonMatch(query.Text);
         return await dossiers
-            .ReadAllAsync(cancellationToken)
+            .SearchAsync(match.CreateFilter(), cancellationToken)
             .Where(dossier => IsMatch(dossier, query.Text, match))
             .Take(IPersonalDataHandler.MaxResults + 1)
             .Select(dossier => ToResult(dossier, query, match))

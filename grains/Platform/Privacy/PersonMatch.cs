@@ -19,6 +19,15 @@ public sealed class PersonMatch
         _nameWords = [.. _words.Where(word => !IsIdentifier(word)).Select(word => new SearchWord(word))];
     }
 
+    /// <summary>Returns the filter for the stored rows whose values may match.</summary>
+    public TextFilter CreateFilter() => TextFilter.ForAll(ToSearchWords(_words));
+
+    /// <summary>Returns the filter for a value that may supply a word, while others supply the rest.</summary>
+    public TextFilter CreateWordFilter() => TextFilter.ForAny(ToSearchWords(_words));
+
+    /// <summary>Like <see cref="CreateWordFilter"/>, for an email address, in which no name is looked for.</summary>
+    public TextFilter CreateAddressFilter() => TextFilter.ForAny(ToSearchWords(_identifiers));
+
     public static bool IsIdentifier(string word) => IsEmail(word) || word.Any(char.IsDigit);
 
     public bool IsMatch(IReadOnlyList<string> values)
@@ -49,6 +58,8 @@ public sealed class PersonMatch
     }
 
     private static string[] SplitWords(string text) => text.Split(s_separators, StringSplitOptions.RemoveEmptyEntries);
+
+    private static IEnumerable<SearchWord> ToSearchWords(string[] words) => words.Select(word => new SearchWord(word));
 
     private static bool IsEmail(string word) => word.Contains('@', StringComparison.Ordinal);
 

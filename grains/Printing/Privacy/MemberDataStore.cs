@@ -43,8 +43,12 @@ internal sealed class MemberDataStore(Tables tables)
     public ValueTask<ImmutableArray<PrintOwner>> ListReplacedIdentitiesAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<PrintOwner>(
             $"""
-            SELECT member AS id, surname, union_number, student_number FROM {ImportedValuesSql}
-            EXCEPT SELECT id, surname, union_number, student_number FROM print_member
+            SELECT DISTINCT member AS id, surname, union_number, student_number FROM {ImportedValuesSql}
+            WHERE NOT EXISTS (
+              SELECT 1 FROM print_member listed WHERE listed.id = imported.member AND listed.surname = imported.surname
+                AND listed.union_number IS NOT DISTINCT FROM imported.union_number
+                AND listed.student_number IS NOT DISTINCT FROM imported.student_number)
+            ORDER BY id, surname, union_number, student_number
             """,
             parameters: null,
             cancellationToken

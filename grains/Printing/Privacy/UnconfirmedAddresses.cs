@@ -5,7 +5,7 @@ namespace Actors.Printing;
 /// <summary>The addresses that got a confirmation code. They need not be the member's own.</summary>
 internal sealed class UnconfirmedAddresses(Tables tables) : IMailHistory
 {
-    public IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>
+    public IAsyncEnumerable<RecordedMail> ReadAsync(TextFilter filter, CancellationToken cancellationToken) =>
         ReadRowsAsync(cancellationToken).Select(row => new RecordedMail(row.Key) { At = row.CreatedAt });
 
     public async Task EraseAsync(IReadOnlySet<string> addresses, CancellationToken cancellationToken)

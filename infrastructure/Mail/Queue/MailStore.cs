@@ -330,7 +330,7 @@ public class MailStore(
         CancellationToken cancellationToken
     )
     {
-        await foreach (var page in ReadPagesAsync(cancellationToken))
+        await foreach (var page in ReadPagesAsync(MailAddresses.CreateFilter(addresses), cancellationToken))
         {
             var ids = page.Where(row => addresses.Contains(row.Address))
                 .Where(row => row.State is not MailState.Queued || IsUnowned(row.Id))
@@ -339,13 +339,14 @@ public class MailStore(
         }
     }
 
-    /// <summary>Reads the recipients of all emails, for a data-subject request.</summary>
+    /// <summary>Reads the recipients that may pass a filter, for a data-subject request.</summary>
     /// <remarks>The content of a mailing is not read, because it is large and its recipients have tickets.</remarks>
-    public async IAsyncEnumerable<RecordedMail> ReadAllAsync(
+    public async IAsyncEnumerable<RecordedMail> ReadRecipientsAsync(
+        TextFilter filter,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await foreach (var page in ReadPagesAsync(cancellationToken))
+        await foreach (var page in ReadPagesAsync(filter, cancellationToken))
         {
             foreach (var row in page)
             {
@@ -384,8 +385,10 @@ public class MailStore(
     private bool IsUnowned(string id) =>
         unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));
 
-    /// <summary>Reads all rows but the tombstones. The address ends the id, so no index finds it.</summary>
+    /// <summary>Reads the rows whose address may pass a filter. It ends the id, so no index finds it.</summary>
+    /// <remarks>The queued emails outside mailings are always read, because their content has names.</remarks>
     private async IAsyncEnumerable<ImmutableArray<RecipientRow>> ReadPagesAsync(
+        TextFilter filter,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
@@ -395,9 +398,12 @@ public class MailStore(
             page = await tables.ListAsync<RecipientRow>(
                 $"""
                 SELECT id, state, next_attempt_at, last_error, mailing FROM mail
-                WHERE id > @after AND state <> {TombstoneState} ORDER BY id LIMIT {EraseBatchSize}
+                WHERE id > @after AND state <> {TombstoneState}
+                  AND ({TextFilter.ToSql(tables, "@filter", "id")}
+                    OR (state = {(int)MailState.Queued} AND mailing = ''))
+                ORDER BY id LIMIT {EraseBatchSize}
                 """,
-                new { after = page.LastOrDefault()?.Id ?? "" },
+                new { after = page.LastOrDefault()?.Id ?? "", filter = filter.Parameter },
                 cancellationToken
             );
             yield return page;

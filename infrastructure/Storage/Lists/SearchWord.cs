@@ -38,16 +38,20 @@ public sealed class SearchWord
         }
         else if (Key.Any(HasArabicForms))
         {
+            Letters = [.. Key.Select(letter => new SearchLetter(FindArabicForms(letter) ?? $"{letter}"))];
             _outline = $"%{string.Concat(Key.Select(letter => HasArabicForms(letter) ? '%' : letter))}%";
-            _spellings = string.Concat(Key.Select(ToArabicPattern));
+            _spellings = string.Concat(Letters.Select(letter => letter.ToPattern()));
         }
         else if (!isIdentifier && stem.Length >= MinStemLength && stem.Any(StartsPair))
         {
             // A key with a letter has only letters and digits, so nothing needs escaping.
+            Letters = [.. stem.Select(letter => new SearchLetter($"{letter}", GetOptionalLetters(letter)))];
             _outline = $"%{string.Concat(stem.Select(letter => StartsPair(letter) ? $"{letter}%" : $"{letter}"))}%";
-            _spellings = string.Concat(
-                stem.Select(letter => StartsPair(letter) ? $"{letter}[{GetOptionalLetters(letter)}]*" : $"{letter}")
-            );
+            _spellings = string.Concat(Letters.Select(letter => letter.ToPattern()));
+        }
+        else
+        {
+            Letters = [.. Key.Select(letter => new SearchLetter($"{letter}"))];
         }
     }
 
@@ -55,6 +59,9 @@ public sealed class SearchWord
     public string Text { get; }
 
     public string Key { get; }
+
+    /// <summary>The letters that every spelling has, in order. It is empty if the spellings share none.</summary>
+    internal ImmutableArray<SearchLetter> Letters { get; } = [];
 
     /// <param name="keys">One or more results of <see cref="NameKey.From"/>, separated by spaces.</param>
     public bool OccursIn(string keys) =>
@@ -93,9 +100,6 @@ public sealed class SearchWord
         Array.Find(s_arabicForms, forms => forms.Contains(letter, StringComparison.Ordinal));
 
     private static bool HasArabicForms(char letter) => FindArabicForms(letter) is not null;
-
-    private static string ToArabicPattern(char letter) =>
-        FindArabicForms(letter) is { } forms ? $"[{forms}]" : $"{letter}";
 
     private static string GetOptionalLetters(char previous) =>
         previous switch

@@ -4,6 +4,7 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.ObjectPool;
+using SQLitePCL;
 
 namespace Actors.Storage;
 
@@ -269,10 +270,31 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
                 text => text is not null && Mail.MailAddresses.IsPlain(text),
                 isDeterministic: true
             );
+            connection.StateChange += (_, change) =>
+            {
+                if (change.CurrentState is ConnectionState.Open)
+                {
+                    CreateTextFilter(connection);
+                }
+            };
             return connection;
         }
 
         public override bool Return(SqliteConnection obj) => true;
+
+        /// <summary>Bypasses the driver, whose functions would copy both arguments for each row.</summary>
+        private static void CreateTextFilter(SqliteConnection connection)
+        {
+            var result = raw.sqlite3_create_function(connection.Handle, TextFilter.FunctionName, 2, null, Run);
+            SqliteException.ThrowExceptionForRC(result, connection.Handle);
+
+            static void Run(sqlite3_context context, object state, sqlite3_value[] arguments)
+            {
+                var filter = raw.sqlite3_value_blob(arguments[0]);
+                var text = raw.sqlite3_value_blob(arguments[1]);
+                raw.sqlite3_result_int(context, TextFilter.Passes(filter, text) ? 1 : 0);
+            }
+        }
     }
 
     private sealed record LogRangeRow(long Place, long Previous);

@@ -6,7 +6,8 @@ namespace Actors.Privacy;
 /// </summary>
 public interface IMailHistory
 {
-    IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken);
+    /// <summary>Reads at least the emails whose address passes a filter. A small table can ignore the filter.</summary>
+    IAsyncEnumerable<RecordedMail> ReadAsync(TextFilter filter, CancellationToken cancellationToken);
 
     /// <summary>Deletes the rows of these addresses. Must be idempotent.</summary>
     /// <param name="addresses">At least one address, as <see cref="MailAddresses.GetKey"/> returns it.</param>

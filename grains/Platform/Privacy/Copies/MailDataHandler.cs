@@ -17,7 +17,9 @@ internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory>
     {
         var match = new PersonMatch(query.Text);
         var address = MailAddresses.GetKey(query.Text);
-        return await ReadAllAsync(cancellationToken)
+
+        // If the text has both a name and an address, the address alone finds an email.
+        return await ReadAsync(new PersonMatch(address).CreateFilter(), cancellationToken)
             .Where(mail => mail.Address == address || match.IsMatch([mail.Address, mail.Name ?? ""]))
             .DistinctBy(mail => mail.Address)
             .Take(IPersonalDataHandler.MaxResults + 1)
@@ -52,7 +54,7 @@ internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory>
     public Task<bool> EraseAsync(string id, CancellationToken cancellationToken) => Task.FromResult(true);
 
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
-        ReadAllAsync(cancellationToken).Select(mail => mail.Address);
+        ReadAsync(TextFilter.None, cancellationToken).Select(mail => mail.Address);
 
     private static PersonalDataField[] Describe(RecordedMail mail) =>
         [
@@ -70,10 +72,12 @@ internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory>
         ];
 
     private ValueTask<List<RecordedMail>> ListAsync(string address, CancellationToken cancellationToken) =>
-        ReadAllAsync(cancellationToken).Where(mail => mail.Address == address).ToListAsync(cancellationToken);
+        ReadAsync(MailAddresses.CreateFilter([address]), cancellationToken)
+            .Where(mail => mail.Address == address)
+            .ToListAsync(cancellationToken);
 
-    private IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>
-        histories.Aggregate(queue.ReadAllAsync(cancellationToken), (all, history) =>
-            all.Concat(history.ReadAllAsync(cancellationToken))
+    private IAsyncEnumerable<RecordedMail> ReadAsync(TextFilter filter, CancellationToken cancellationToken) =>
+        histories.Aggregate(queue.ReadRecipientsAsync(filter, cancellationToken), (all, history) =>
+            all.Concat(history.ReadAsync(filter, cancellationToken))
         );
 }

@@ -12,6 +12,9 @@ public sealed class AttendeeRecordStore(Tables tables)
 {
     private const int RowsPerRead = 1_000;
 
+    /// <summary>The only searched values that <c>before_import</c> does not hold as text.</summary>
+    private static readonly string s_scopeNames = string.Join(' ', SessionScopes.Choices.Select(SessionScopes.Format));
+
     /// <summary>Returns the UUIDs of the certificates that match. One that changes meanwhile can be repeated.</summary>
     /// <remarks>A buyer's request must not export or revoke the tickets of the buyer's guests.</remarks>
     public async IAsyncEnumerable<Guid> SearchAsync(
@@ -19,6 +22,19 @@ public sealed class AttendeeRecordStore(Tables tables)
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
+        // With very many addresses, it is cheaper to test every certificate than to pass their list for each page.
+        var addressed = await ListAddressedAsync(match, cancellationToken);
+        var isFiltered = addressed.Length < RowsPerRead;
+        var filter = (isFiltered ? match.CreateFilter() : TextFilter.None).Parameter;
+        var ids = ColumnTypes.ToJson(addressed.Select(wanted => new { wanted }));
+        var mayMatch = TextFilter.ToSql(
+            tables,
+            "@filter",
+            "c.data",
+            "c.metadata",
+            "c.note",
+            "c.before_import || @scopes"
+        );
         var campaign = "";
         var change = 0L;
         while (true)
@@ -30,9 +46,17 @@ public sealed class AttendeeRecordStore(Tables tables)
                     AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))
                     AND (c.booking IS NULL OR c.holder_email IS NOT NULL)) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
+                  AND ({mayMatch} OR c.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")}))
                 ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
                 """,
-                new { campaign, change },
+                new
+                {
+                    campaign,
+                    change,
+                    filter,
+                    ids,
+                    scopes = s_scopeNames,
+                },
                 cancellationToken
             );
             foreach (var row in page.Where(candidate => match.IsMatch(candidate.GetValues())))
@@ -96,6 +120,23 @@ public sealed class AttendeeRecordStore(Tables tables)
             ORDER BY l.created_at
             """,
             new { ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
+    /// <summary>Returns up to a page of the certificates whose email's address may supply a word.</summary>
+    private ValueTask<ImmutableArray<Guid>> ListAddressedAsync(
+        PersonMatch match,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT m.certificate FROM tally_outbox m
+            WHERE {TextFilter.ToSql(tables, "@words", "m.address")}
+              AND ({TextFilter.ToSql(tables, "@identifiers", "m.address")}
+                OR NOT {MailAddresses.IsPlainSql(tables, "m.address")})
+            LIMIT {RowsPerRead}
+            """,
+            new { words = match.CreateWordFilter().Parameter, identifiers = match.CreateAddressFilter().Parameter },
             cancellationToken
         );
 

@@ -22,13 +22,17 @@ public sealed class PassReminderStore(Tables tables) : IMailHistory
     ) => For(ticket.Campaign).ListHistoryAsync(GetKey(ticket.Campaign, ticket.HolderId), cancellationToken);
 
     /// <remarks>An address here can be a buyer's, or one that the ticket no longer has.</remarks>
-    public async IAsyncEnumerable<RecordedMail> ReadAllAsync(
+    public async IAsyncEnumerable<RecordedMail> ReadAsync(
+        TextFilter filter,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         var rows = await tables.ListAsync<AddressRow>(
-            $"{SelectAddressesSql} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = r.mail_id)",
-            parameters: null,
+            $"""
+            {SelectAddressesSql} AND {MailAddresses.KeyPassesSql(tables, "@filter", "r.address")}
+              AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = r.mail_id)
+            """,
+            new { filter = filter.Parameter },
             cancellationToken
         );
         foreach (var row in rows)

@@ -19,21 +19,32 @@ internal sealed class BuyerCopyStore(Tables tables)
 
     /// <summary>Returns the next page of the buyers of all campaigns. The last page is empty.</summary>
     public ValueTask<ImmutableArray<BuyerCopy>> ReadBuyerCopiesAsync(
+        TextFilter filter,
         BuyerCopy? after,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<BuyerCopy>(
             $"""
             {BuyerCopy.SelectSql} AND (c.campaign, c.change) > (@campaign, @change)
+              AND {TextFilter.ToSql(tables, "@filter", "c.buyer_name", "c.buyer_email", "c.booking_reference")}
             ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
             """,
-            new { campaign = after?.Campaign ?? "", change = after?.Change ?? 0 },
+            new
+            {
+                filter = filter.Parameter,
+                campaign = after?.Campaign ?? "",
+                change = after?.Change ?? 0,
+            },
             cancellationToken
         );
 
     /// <summary>Returns the buyers that the latest imports replaced, and that an undo would bring back.</summary>
     /// <param name="booking">The only booking to read, or null for all.</param>
-    public IAsyncEnumerable<BuyerCopy> ReadFormerBuyersAsync(Guid? booking, CancellationToken cancellationToken) =>
+    public IAsyncEnumerable<BuyerCopy> ReadFormerBuyersAsync(
+        TextFilter filter,
+        Guid? booking,
+        CancellationToken cancellationToken
+    ) =>
         KeysetPaging
             .ReadAsync<FormerTicketRow>(last =>
                 tables.ListAsync<FormerTicketRow>(
@@ -42,7 +53,7 @@ internal sealed class BuyerCopyStore(Tables tables)
                       {BuyerCopy.CampaignNameSql} AS campaign_name
                     FROM tally_certificate c
                     WHERE c.import_id IS NOT NULL AND (c.import_id, c.certificate) > (@import, @certificate)
-                      AND c.before_import LIKE @pattern
+                      AND c.before_import LIKE @pattern AND {TextFilter.ToSql(tables, "@filter", "c.before_import")}
                     ORDER BY c.import_id, c.certificate LIMIT {RowsPerRead}
                     """,
                     new
@@ -50,6 +61,7 @@ internal sealed class BuyerCopyStore(Tables tables)
                         import = last?.ImportId ?? Guid.Empty,
                         certificate = last?.Certificate ?? Guid.Empty,
                         pattern = $"%{booking}%",
+                        filter = filter.Parameter,
                     },
                     cancellationToken
                 )

@@ -27,8 +27,9 @@ internal sealed class BuyerDataHandler(
     {
         var match = new PersonMatch(query.Text);
         var found = new Dictionary<string, PersonalRecord>(StringComparer.Ordinal);
-        var matches = ReadCopiesAsync(cancellationToken)
-            .Concat(buyers.ReadFormerBuyersAsync(booking: null, cancellationToken))
+        var filter = match.CreateFilter();
+        var matches = ReadCopiesAsync(filter, cancellationToken)
+            .Concat(buyers.ReadFormerBuyersAsync(filter, booking: null, cancellationToken))
             .Where(buyer => match.IsMatch([buyer.Name, buyer.Email, buyer.Reference]));
         await foreach (var copy in matches.WithCancellation(cancellationToken))
         {
@@ -174,10 +175,13 @@ internal sealed class BuyerDataHandler(
     }
 
     private async IAsyncEnumerable<BuyerCopy> ReadCopiesAsync(
+        TextFilter filter,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var pages = KeysetPaging.ReadAsync<BuyerCopy>(last => buyers.ReadBuyerCopiesAsync(last, cancellationToken));
+        var pages = KeysetPaging.ReadAsync<BuyerCopy>(last =>
+            buyers.ReadBuyerCopiesAsync(filter, last, cancellationToken)
+        );
         await foreach (var page in pages.WithCancellation(cancellationToken))
         {
             foreach (var copy in page)
@@ -200,7 +204,9 @@ internal sealed class BuyerDataHandler(
 
     private Task<List<BuyerCopy>> ListFormerCopiesAsync(string id, CancellationToken cancellationToken) =>
         SelectCopiesAsync(id, async (_, booking) =>
-            await buyers.ReadFormerBuyersAsync(booking, cancellationToken).ToListAsync(cancellationToken)
+            await buyers
+                .ReadFormerBuyersAsync(TextFilter.None, booking, cancellationToken)
+                .ToListAsync(cancellationToken)
         );
 
     /// <summary>Reads the buyers of an ID's campaign and booking, and returns the copies of the ID's buyer.</summary>

@@ -9,14 +9,15 @@ internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, Attenda
     private const int RowsPerRead = 5_000;
 
     /// <remarks>An email that still has its row in the mail queue is read from there, with more details.</remarks>
-    public IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>
-        ReadRowsAsync(cancellationToken)
+    public IAsyncEnumerable<RecordedMail> ReadAsync(TextFilter filter, CancellationToken cancellationToken) =>
+        ReadRowsAsync(filter, cancellationToken)
             .Where(row => !row.IsInQueue)
             .Select(row => new RecordedMail(MailAddresses.GetKey(row.Address), row.Error));
 
     public async Task EraseAsync(IReadOnlySet<string> addresses, CancellationToken cancellationToken)
     {
-        var rows = ReadRowsAsync(cancellationToken).Where(row => addresses.Contains(MailAddresses.GetKey(row.Address)));
+        var rows = ReadRowsAsync(MailAddresses.CreateFilter(addresses), cancellationToken)
+            .Where(row => addresses.Contains(MailAddresses.GetKey(row.Address)));
         await foreach (var row in rows.WithCancellation(cancellationToken))
         {
             // The attendee list can still have the address. Update it first, while a retry can find the row.
@@ -29,7 +30,7 @@ internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, Attenda
         }
     }
 
-    private IAsyncEnumerable<FormerRow> ReadRowsAsync(CancellationToken cancellationToken) =>
+    private IAsyncEnumerable<FormerRow> ReadRowsAsync(TextFilter filter, CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<FormerRow>(last =>
                 tables.ListAsync<FormerRow>(
@@ -37,10 +38,11 @@ internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, Attenda
                     SELECT m.id, m.campaign, m.certificate, m.address, m.error,
                       EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) AS is_in_queue
                     FROM tally_outbox m LEFT JOIN tally_certificate c ON c.certificate = m.certificate
-                    WHERE m.id > @after AND NOT {OutboxSql.IsCurrentAddress}
+                    WHERE m.id > @after AND {MailAddresses.KeyPassesSql(tables, "@filter", "m.address")}
+                      AND NOT {OutboxSql.IsCurrentAddress}
                     ORDER BY m.id LIMIT {RowsPerRead}
                     """,
-                    new { after = last?.Id ?? 0 },
+                    new { after = last?.Id ?? 0, filter = filter.Parameter },
                     cancellationToken
                 )
             )

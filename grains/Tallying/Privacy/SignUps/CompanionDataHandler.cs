@@ -19,6 +19,7 @@ internal sealed class CompanionDataHandler(
     {
         var match = new PersonMatch(query.Text);
         var forms = await records.SearchAsync(
+            match.CreateFilter(),
             signUp => ListCompanions(signUp).Any(name => match.IsMatch([name])),
             cancellationToken
         );

@@ -30,6 +30,7 @@ internal sealed class SignUpDataHandler(
 
         // Answers and companions are not searched, because a person whom a form mentions must not get its record.
         var matches = await records.SearchAsync(
+            match.CreateFilter(),
             signUp => match.IsMatch([signUp.Name, signUp.Email]),
             cancellationToken
         );

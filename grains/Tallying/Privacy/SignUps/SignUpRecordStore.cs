@@ -8,15 +8,24 @@ internal sealed class SignUpRecordStore(Tables tables, SignUpWriter writer, Time
     private const int BatchSize = 1_000;
 
     /// <summary>Returns the sign-ups that match. It stops once there are more than a search can show.</summary>
-    public async Task<List<SignUp>> SearchAsync(Func<SignUp, bool> isMatch, CancellationToken cancellationToken)
+    /// <param name="filter">Applies to the name, the email address and the companions.</param>
+    public async Task<List<SignUp>> SearchAsync(
+        TextFilter filter,
+        Func<SignUp, bool> isMatch,
+        CancellationToken cancellationToken
+    )
     {
         List<SignUp> found = [];
         ImmutableArray<SignUp> page = [];
         do
         {
             page = await tables.ListAsync(
-                $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE s.id > @after ORDER BY s.id LIMIT {BatchSize}",
-                new { after = page.LastOrDefault()?.Id ?? Guid.Empty },
+                $"""
+                SELECT {SignUpRow.Columns} FROM tally_sign_up s
+                WHERE s.id > @after AND {TextFilter.ToSql(tables, "@filter", "s.name", "s.email", "s.names")}
+                ORDER BY s.id LIMIT {BatchSize}
+                """,
+                new { after = page.LastOrDefault()?.Id ?? Guid.Empty, filter = filter.Parameter },
                 (SignUpRow row) => row.ToSignUp(),
                 cancellationToken
             );

@@ -227,7 +227,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         await Topics.DeleteAsync("crews", Cancellation);
 
         Assert.True((await ReportAsync()).Message is { TopicName: "crews", Author: "Tom" });
-        var found = Assert.Single(await store.ReadNewestAsync(Cancellation).ToListAsync(Cancellation));
+        var found = Assert.Single(await store.ReadNewestAsync(TextFilter.None, Cancellation).ToListAsync(Cancellation));
         Assert.True(await store.DeleteBatchAsync(found.Id, Cancellation));
 
         Assert.Empty(await store.ListAsync(PushHistory.GetMessageReference("m"), Cancellation));

@@ -30,7 +30,7 @@ public abstract class UserDataStoreConformance<THarness> : StorageConformance<TH
                 Cancellation
             );
         Assert.True(await Data.ExistsAsync("zoé", Cancellation));
-        var direct = await Data.ReadDirectMessagesAsync(Cancellation).ToListAsync(Cancellation);
+        var direct = await Data.ReadDirectMessagesAsync(TextFilter.None, Cancellation).ToListAsync(Cancellation);
         Assert.Equal(["direct", "alone"], direct.Select(message => message.Id));
         Assert.All(direct, message => Assert.Equal("zoé", message.FindRecipient()));
         Assert.Single(await Data.ListGroupsAsync("zoé", 10, Cancellation));

@@ -43,7 +43,45 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never)));
         Assert.Equal("1-refused 1-withdrawn", await ListExpiredAsync(new(later, never, later)));
         Assert.Equal("", await ListExpiredAsync(new(PermitSample.Noon, later, later)));
-        Assert.Equal(all.Length, await Dossiers.ReadAllAsync(Cancellation).CountAsync(Cancellation));
+        Assert.Equal(all.Length, await Dossiers.SearchAsync(TextFilter.None, Cancellation).CountAsync(Cancellation));
+    }
+
+    [Theory]
+    [InlineData("Strauss Zoe", "1-zoe")]
+    [InlineData("zoestrauss", "1-zoe")]
+    [InlineData("Lovelace", "")]
+    public async Task Search_Filter_ReadsOnlyTheDossiersThatMayMatch(string text, string expected)
+    {
+        foreach (var (key, first, last) in new[] { ("1-zoe", "Zoé", "Strauß"), ("1-omar", "Omar", "Tinguely") })
+        {
+            var dossier = PermitSample.CreateMinimalDossier(key);
+            var record = dossier.Record with { FirstName = first, LastName = last };
+            await Dossiers.WriteAsync(dossier with { Record = record }, Cancellation);
+        }
+
+        var filter = TextFilter.ForAll(text.Split(' ').Select(word => new SearchWord(word)));
+        var read = await Dossiers.SearchAsync(filter, Cancellation).ToListAsync(Cancellation);
+
+        Assert.Equal(
+            Storage.GetService<Tables>().IsPostgres ? "1-omar 1-zoe" : expected,
+            string.Join(' ', read.Select(document => document.Case.Key))
+        );
+    }
+
+    [Fact]
+    public async Task Search_WordThatSpansAListedFirstNameAndTheLastName_ReadsTheDossier()
+    {
+        var dossier = PermitSample.CreateMinimalDossier("1-edited");
+        var edited = dossier with
+        {
+            Record = dossier.Record with { FirstName = "Ali", LastName = "Tinguely" },
+            Baseline = new PermitBaseline(["firstName"], [new PermitFieldValue("firstName", "Omar")], []),
+        };
+        await Dossiers.WriteAsync(edited, Cancellation);
+
+        var filter = TextFilter.ForAll([new SearchWord("Martin")]);
+
+        Assert.Single(await Dossiers.SearchAsync(filter, Cancellation).ToListAsync(Cancellation));
     }
 
     [Fact]

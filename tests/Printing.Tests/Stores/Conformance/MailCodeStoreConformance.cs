@@ -43,7 +43,7 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
 
         Assert.Equal(
             "bo@example.org",
-            Assert.Single(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation)).Address
+            Assert.Single(await history.ReadAsync(TextFilter.None, Cancellation).ToListAsync(Cancellation)).Address
         );
     }
 

@@ -170,7 +170,8 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         );
         Assert.True(await SaveAsync(revoked with { Revision = 4, Booking = new(booking.Id) }));
         Assert.False(await SaveAsync(revoked with { Revision = 5 }));
-        Assert.Empty(await Storage.GetService<BuyerCopyStore>().ReadBuyerCopiesAsync(after: null, Cancellation));
+        var buyers = Storage.GetService<BuyerCopyStore>();
+        Assert.Empty(await buyers.ReadBuyerCopiesAsync(TextFilter.None, after: null, Cancellation));
     }
 
     private static CertificateInfo ToErased(CertificateInfo certificate) =>

@@ -79,7 +79,7 @@ public abstract partial class CertificateStoreConformance<THarness>
         var former = Assert.Single(
             await Storage
                 .GetService<BuyerCopyStore>()
-                .ReadFormerBuyersAsync(ticket.Booking!.Id, Cancellation)
+                .ReadFormerBuyersAsync(TextFilter.None, ticket.Booking!.Id, Cancellation)
                 .ToListAsync(Cancellation)
         );
         await bookings.EraseFormerBuyerAsync(former.Certificate, Cancellation);

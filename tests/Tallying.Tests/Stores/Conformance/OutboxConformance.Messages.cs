@@ -101,16 +101,18 @@ public abstract partial class OutboxConformance<THarness>
 
         await SaveCertificateAsync("Léo", "", guest, buyer: "new@example.org");
 
-        var copies = await Storage.GetService<BuyerCopyStore>().ReadBuyerCopiesAsync(after: null, Cancellation);
+        var copies = await Storage
+            .GetService<BuyerCopyStore>()
+            .ReadBuyerCopiesAsync(TextFilter.None, after: null, Cancellation);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.WasSentToBuyer).Certificate);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.HasMessages).Certificate);
         Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
         var history = new FormerAddresses(Storage.GetService<Tables>(), Outbox, Storage.GetService<AttendanceIndex>());
-        var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
+        var former = await history.ReadAsync(TextFilter.None, Cancellation).ToListAsync(Cancellation);
         Assert.Equal("old@example.org", Assert.Single(former).Address);
         await AddMessageAsync(id: Guid.NewGuid());
         await history.EraseAsync(former.Select(mail => mail.Address).ToHashSet(), Cancellation);
-        Assert.Empty(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
+        Assert.Empty(await history.ReadAsync(TextFilter.None, Cancellation).ToListAsync(Cancellation));
         Assert.Equal("new@example.org", Assert.Single(await records.ListMessagesAsync([guest], Cancellation)).Address);
     }
 

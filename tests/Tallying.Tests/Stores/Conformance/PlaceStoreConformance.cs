@@ -269,7 +269,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(1, await records.DeleteObsoleteAsync(DateTimeOffset.UnixEpoch, Cancellation));
 
-        var left = Assert.Single(await records.SearchAsync(_ => true, Cancellation));
+        var left = Assert.Single(await records.SearchAsync(TextFilter.None, _ => true, Cancellation));
         Assert.Equal(waiting, left.Id);
         Assert.Equal(0, await records.CountCertificatesAsync(left, Cancellation));
         Assert.Equal(1, await records.DeleteObsoleteAsync(left.CreatedAt.AddDays(1), Cancellation));

@@ -109,7 +109,7 @@ public abstract partial class OutboxConformance<THarness>
         await ExecuteAsync("DELETE FROM tally_sign_up");
         var history = new FormerAddresses(Storage.GetService<Tables>(), Outbox, Storage.GetService<AttendanceIndex>());
         var retention = Storage.GetService<OutboxRetention>();
-        Assert.Equal(2, await history.ReadAllAsync(Cancellation).CountAsync(Cancellation));
+        Assert.Equal(2, await history.ReadAsync(TextFilter.None, Cancellation).CountAsync(Cancellation));
 
         await history.EraseAsync(ImmutableHashSet.Create("ada@example.org"), Cancellation);
         await retention.ApplyAsync(Cancellation);
