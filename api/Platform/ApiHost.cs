@@ -60,6 +60,7 @@ public static class ApiHost
 
         app.UseLingeringClose();
         app.UseRequestLog();
+        app.UseRequestTiming();
         app.UseFailureCounting();
         app.UseSecurityHeaders();
         app.UseProblems();

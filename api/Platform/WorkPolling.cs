@@ -31,6 +31,7 @@ public static class WorkPolling
         IProgress<WorkProgress>? observer = null
     )
     {
+        RequestTimer.MarkAsLongRunning();
         var startedAt = TimeProvider.System.GetTimestamp();
         var pause = s_firstPause;
         var progress = await getProgress();

@@ -20,4 +20,16 @@ public sealed record Finding(
     /// </summary>
     [Id(0), JsonIgnore]
     public string Kind { get; init; } = "";
+
+    /// <summary>The message without the values that could name a person or a record, or null if it has none.</summary>
+    [Id(1), JsonIgnore]
+    public TranslatedText? MessageWithoutNames { get; init; }
+
+    /// <summary>When it began, if the check knows that.</summary>
+    [Id(2), JsonIgnore]
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>When it last occurred, if the check knows that.</summary>
+    [Id(3), JsonIgnore]
+    public DateTimeOffset? Until { get; init; }
 }

@@ -22,7 +22,11 @@ public static class GrainModuleExtensions
             module.AddStores(services);
         }
 
-        return services.AddWebhookStores().AddSharedDataStores().AddSingleton<StatusStore>();
+        return services
+            .AddWebhookStores()
+            .AddSharedDataStores()
+            .AddSingleton<StatusStore>()
+            .AddSingleton<FindingPeriodStore>();
     }
 
     /// <summary>Returns the schemas of the modules that have tables.</summary>

@@ -123,6 +123,7 @@ public sealed class PrintingOptions : ISettings
 
     /// <summary>The maximum disk space for unfinished uploads per API process, in bytes. Default: 1.5 GiB.</summary>
     [Range(1L, 1L << 50)]
+    [PerProcess]
     public long SpoolBytes { get; set; } = 1536L << 20;
 
     /// <summary>The number of wrong PINs in ten minutes after which an IP address is blocked. Default: 5.</summary>
@@ -166,6 +167,7 @@ public sealed class PrintingOptions : ISettings
     /// none, so each file is converted locally in a bubblewrap sandbox.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? Converter { get; set; }
 
     public IEnumerable<string> Validate()

@@ -1,6 +1,7 @@
 namespace Actors.Http;
 
 /// <summary>How this installation reaches other servers: its proxy, and the authorities that it trusts.</summary>
+[PerProcess]
 public sealed class OutboundOptions : ISettings
 {
     public static string Section => "Outbound";

@@ -27,6 +27,25 @@ public sealed class LocalizableText
     /// <summary>The number that selects the plural form and replaces <c>{count}</c>.</summary>
     internal long Count { get; init; }
 
+    /// <summary>Returns the text with an ellipsis for each value that could be a name. Whole numbers stay.</summary>
+    public LocalizableText WithoutNames()
+    {
+        var values = Values.Select(value =>
+            value switch
+            {
+                LocalizableText inner => inner.WithoutNames(),
+                int or long => value,
+                _ => (object)"…",
+            }
+        );
+        return new LocalizableText(English, [.. values])
+        {
+            Context = Context,
+            EnglishPlural = EnglishPlural,
+            Count = Count,
+        };
+    }
+
     /// <summary>Returns the text in English, with its placeholders filled in.</summary>
     public override string ToString() => Language.English.TranslatePlain(this);
 }

@@ -38,6 +38,9 @@ public sealed record ProcessInfo(
     /// <summary>The routes and other operations whose requests keep failing, or null if there are none.</summary>
     public IReadOnlyList<string>? FailingRequests { get; init; }
 
+    /// <summary>The slow requests that are going on or have just ended, or null.</summary>
+    public Slowness? Slowness { get; init; }
+
     /// <summary>Returns whether the process has missed four heartbeats.</summary>
     public bool HasMissedHeartbeatsAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 

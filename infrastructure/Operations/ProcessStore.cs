@@ -49,10 +49,27 @@ public sealed class ProcessStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the settings of each process, by its name.</summary>
+    public async Task<IReadOnlyDictionary<string, SettingInfo[]>> ListSettingsAsync(CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<SettingsRow>(
+            "SELECT name, settings FROM cluster_process ORDER BY seen_at DESC LIMIT 200",
+            parameters: null,
+            cancellationToken
+        );
+        return rows.ToDictionary(
+            row => row.Name,
+            row => ColumnTypes.FromJson<SettingInfo[]>(row.Settings),
+            StringComparer.Ordinal
+        );
+    }
+
     public async Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM cluster_process WHERE name = @name",
             new { name = ColumnText.Truncate(name) },
             cancellationToken
         ) > 0;
+
+    private sealed record SettingsRow(string Name, string Settings);
 }

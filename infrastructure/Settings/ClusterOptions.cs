@@ -22,6 +22,7 @@ public sealed class ClusterOptions : ISettings
     /// additional certificates to trust. Default: a certificate that is generated once and kept in the shared database.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? Certificate { get; set; }
 
     /// <summary>
@@ -29,6 +30,7 @@ public sealed class ClusterOptions : ISettings
     /// address of this machine's host name. Default: a free port that only this machine can reach.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? Endpoint { get; set; }
 
     /// <summary>
@@ -36,25 +38,30 @@ public sealed class ClusterOptions : ISettings
     /// Default: Cluster:Endpoint.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? Listen { get; set; }
 
     /// <summary>The gateway port on which API processes connect to a silo. Default: a free port.</summary>
     [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
+    [PerProcess]
     public int? Gateway { get; set; }
 
     /// <summary>The port on which a silo serves /healthz and /readyz, on all interfaces. Default: none.</summary>
     [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
+    [PerProcess]
     public int? HealthPort { get; set; }
 
     /// <summary>
     /// Whether the silo runs in a Kubernetes pod and marks silos as dead when their pods are gone. Default: false.
     /// </summary>
+    [PerProcess]
     public bool Kubernetes { get; set; }
 
     /// <summary>
     /// How often silos probe each other. A killed silo is evicted after two missed probes. Default: 00:00:00.5.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
+    [PerProcess]
     public TimeSpan ProbeInterval { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>

@@ -1,6 +1,7 @@
 namespace Actors.Settings;
 
 /// <summary>The connection strings of external databases.</summary>
+[PerProcess]
 public sealed class ConnectionStringsOptions : ISettings
 {
     public static string Section => "ConnectionStrings";

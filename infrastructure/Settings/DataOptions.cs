@@ -1,6 +1,7 @@
 namespace Actors.Settings;
 
 /// <summary>The location of persistent data on this machine.</summary>
+[PerProcess]
 public sealed class DataOptions : ISettings
 {
     public static string Section => "Data";

@@ -23,6 +23,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
         "Logging",
     ];
     private readonly List<SettingInfo> _settings = [];
+    private readonly HashSet<string> _sharedNames = new(StringComparer.OrdinalIgnoreCase);
 
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
 
@@ -34,6 +35,10 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
             )
             ?.Value;
 
+    /// <summary>Returns whether all processes of a cluster that read a setting must agree on it.</summary>
+    /// <param name="name">The name of a setting, or of an entry below one, such as <c>Section:Servers:a:Url</c>.</param>
+    public bool IsShared(string name) => _sharedNames.Contains(string.Join(':', name.Split(':').Take(2)));
+
     /// <summary>
     /// Records the value and source of one setting. If the options class has a matching <c>Effective…</c> property,
     /// such as <c>EffectivePort</c> for <c>Port</c>, that property's value is recorded instead.
@@ -43,6 +48,11 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
     /// </param>
     public void Add(string name, object options, PropertyInfo property, IConfigurationSection configuredSection)
     {
+        if (!property.IsDefined(typeof(PerProcessAttribute)) && !options.GetType().IsDefined(typeof(PerProcessAttribute)))
+        {
+            _sharedNames.Add(name);
+        }
+
         var effective = options.GetType().GetProperty("Effective" + property.Name) ?? property;
         Add(name, effective.GetValue(options), property.IsDefined(typeof(NotSecretAttribute)), configuredSection);
     }

@@ -3,6 +3,7 @@ using Actors.Http;
 namespace Actors.Settings;
 
 /// <summary>The OTLP export of traces and metrics. The standard OTEL_EXPORTER_OTLP_ variables also work.</summary>
+[PerProcess]
 public sealed class OtlpOptions : ISettings
 {
     public static string Section => "Otlp";

@@ -3,6 +3,7 @@ using System.Net;
 namespace Actors.Settings;
 
 /// <summary>The Prometheus scrape endpoint of this process.</summary>
+[PerProcess]
 public sealed class PrometheusOptions : ISettings
 {
     public static string Section => "Prometheus";

@@ -46,6 +46,9 @@ public enum AdvisoryLock
     /// <summary>The writes of many permits or expiry reminders, which would lock rows in different orders.</summary>
     PermitsAndReminders = 860,
 
+    /// <summary>The history of the status page, which every API process writes.</summary>
+    FindingPeriods = 940,
+
     /// <summary>The staff accounts and their passkeys.</summary>
     StaffAccounts = 3600,
 }

@@ -27,14 +27,16 @@ internal static class StatementSpans
         }
     }
 
-    public static ValueTask<T> TraceAsync<T>(this Tables tables, string name, string sql, Func<ValueTask<T>> run)
+    /// <summary>Runs a statement. It counts for <see cref="DatabaseWaits"/> even if tracing is off.</summary>
+    public static async ValueTask<T> TraceAsync<T>(this Tables tables, string name, string sql, Func<ValueTask<T>> run)
     {
+        using var wait = tables.DatabaseWaits.Begin();
         if (!s_source.HasListeners())
         {
-            return run();
+            return await run();
         }
 
-        return RecordAsync(tables.IsPostgres ? "postgresql" : "sqlite", name, sql, run);
+        return await RecordAsync(tables.IsPostgres ? "postgresql" : "sqlite", name, sql, run);
     }
 
     private static async ValueTask<T> RecordAsync<T>(string system, string name, string sql, Func<ValueTask<T>> run)

@@ -17,6 +17,9 @@ public sealed partial class StorageHealth(ILogger? logger = null)
     /// </summary>
     public bool IsDamaged => Volatile.Read(ref _isDamaged) == 1;
 
+    /// <summary>The waits for the database. They are in real time, also in tests with a fake clock.</summary>
+    public DatabaseWaits Waits { get; } = new(TimeProvider.System);
+
     /// <summary>Remembers the damage that a failure reveals, and returns the failure.</summary>
     public IOException Observe(IOException failure)
     {

@@ -41,6 +41,9 @@ public abstract class Tables(StorageHealth health)
     /// <inheritdoc cref="StorageHealth.IsDamaged"/>
     public bool IsDamaged => health.IsDamaged;
 
+    /// <inheritdoc cref="StorageHealth.Waits"/>
+    public DatabaseWaits DatabaseWaits => health.Waits;
+
     /// <summary>The signals that announce writes.</summary>
     public SignalBus Signals { get; private protected init; } = new();
 

@@ -1,6 +1,7 @@
 namespace Actors.Api.Pdf;
 
 /// <summary>Where badges and tickets find fonts for the scripts that the bundled fonts do not cover.</summary>
+[PerProcess]
 public sealed class FontOptions : ISettings
 {
     public static string Section => "Fonts";

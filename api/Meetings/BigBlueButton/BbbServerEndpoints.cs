@@ -47,6 +47,7 @@ internal static class BbbServerEndpoints
             );
         routes
             .MapPost("servers/{name}/test", TestAsync)
+            .AsLongRunning()
             .RequireScope(MeetingScopes.Manage)
             .WithName("testMeetingServer")
             .WithAuditAction(MeetingAudit.TestServer)

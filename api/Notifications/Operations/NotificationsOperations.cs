@@ -22,6 +22,7 @@ internal static class NotificationsOperations
     public static void MapPushTest(this IEndpointRouteBuilder app) =>
         app.MapSettingsGroup()
             .MapPost("tests/push", TestPushAsync)
+            .AsLongRunning()
             .WithExample("""{"user":"ada"}""")
             .WithName("testPush")
             .WithAuditAction(PushAudit.TestPush)

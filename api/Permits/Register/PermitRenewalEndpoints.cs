@@ -24,12 +24,14 @@ internal static class PermitRenewalEndpoints
             .WithAuditAction(PermitAudit.RemovePermitTerm)
             .WithSummary("Removes the term that starts on this day, unless it is the only one.");
         app.MapPost("/api/permits/renew/preview", PreviewAsync)
+            .AsLongRunning()
             .RequireScope(PermitScopes.Read)
             .WithExample("""{"ids":["manual_123456"]}""")
             .WithName("previewPermitRenewals")
             .WithAuditAction(PermitAudit.ViewPermits)
             .WithSummary("Proposes the next term of each permit, and changes nothing.");
         app.MapPost("/api/permits/renew", RenewManyAsync)
+            .AsLongRunning()
             .RequireScope(PermitScopes.Read)
             .RequireScope(PermitScopes.Write)
             .WithExample($$"""{"permits":[{"id":"manual_123456","term":{{TermExample}} }]}""")

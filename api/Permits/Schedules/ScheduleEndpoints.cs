@@ -12,6 +12,7 @@ internal static class ScheduleEndpoints
             .WithName("listSchedules")
             .WithSummary("Lists the scheduled jobs with their next run time and recent runs.");
         app.MapPost("/api/schedules/{id}/run", RunAsync)
+            .AsLongRunning()
             .RequireScope(PermitScopes.Admin)
             .WithName("runSchedule")
             .WithAuditAction(PermitAudit.RunSchedule)

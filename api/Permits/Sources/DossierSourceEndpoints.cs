@@ -27,6 +27,7 @@ internal static class DossierSourceEndpoints
             .MapPost("test", (Caller caller, DossierSourceService sources, DossierSourceRequest body) =>
                 sources.TestDossierSourceAsync(caller, body)
             )
+            .AsLongRunning()
             .WithName("testDossierSource")
             .WithAuditAction(PermitAudit.TestDossierSource)
             .WithSummary("Lists a source's fields and tries a mapping on its latest dossiers. Nothing is saved.");

@@ -29,6 +29,7 @@ internal static class WorkInFranceEndpoints
                     "[Alerts] Global synchronisation launched"
                 )
             )
+            .AsLongRunning()
             .WithAuditAction(PermitAudit.RunSchedule)
             .RequireScope(PermitScopes.Admin)
             .WithName("syncWorkInFranceAlerts")
@@ -51,6 +52,7 @@ internal static class WorkInFranceEndpoints
                     "[Monthly Reports] Global synchronisation launched"
                 )
             )
+            .AsLongRunning()
             .WithAuditAction(PermitAudit.RunSchedule)
             .RequireScope(PermitScopes.Admin)
             .WithName("syncWorkInFranceReports")

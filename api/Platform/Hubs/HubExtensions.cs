@@ -1,3 +1,4 @@
+using Actors.Api.Operations;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR.Protocol;
@@ -15,6 +16,7 @@ public static class HubExtensions
         services.AddSingleton<SubscriptionRenewer>();
         services.AddSingleton<PushGroups>();
         services.AddHostedService(provider => provider.GetRequiredService<PushGroups>());
+        services.AddSingleton<SlowHubCallFilter>();
         services.AddSingleton<HubExceptionFilter>();
         services.AddSingleton<HubCredentialFilter>();
         services.AddSingleton<HubCallBudgetFilter>();
@@ -30,6 +32,7 @@ public static class HubExtensions
             // and can report an error code.
             hubs.MaximumReceiveMessageSize = ErrorCodeHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
+            hubs.AddFilter<SlowHubCallFilter>();
             hubs.AddFilter<HubExceptionFilter>();
             hubs.AddFilter<HubCredentialFilter>();
             hubs.AddFilter<HubCallBudgetFilter>();

@@ -85,6 +85,7 @@ public sealed class GuessLimiter(
             var excessFailures = targetFailures.EstimatedCount - FailuresBeforeDelay;
             if (excessFailures > 0)
             {
+                RequestTimer.MarkAsLongRunning();
                 var delay = excessFailures * s_delayPerFailure;
                 await Task.Delay(delay < s_maxDelay ? delay : s_maxDelay, time, cancellationToken);
             }

@@ -12,6 +12,10 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, StorageStatusCheck>();
         services.AddSingleton<StatusCheck, ClockStatusCheck>().AddSingleton<DeviceClocks>();
         services.AddSingleton<StatusCheck, RequestStatusCheck>();
+        services.AddSingleton<StatusCheck, SlownessStatusCheck>();
+        services.AddSingleton<SlowRequests>().AddSingleton<SharedWaitReader>().AddHostedService<SlowRequestReporter>();
+        services.AddSingleton<SettingsStatusCheck>();
+        services.AddSingleton<StatusCheck>(provider => provider.GetRequiredService<SettingsStatusCheck>());
         services.AddSingleton<StatusCheck, CertificateStatusCheck>();
         services.AddSingleton<StatusCheck, LocalAuthorityStatusCheck>();
         services.AddSingleton<StatusCheck, LocalNetworkStatusCheck>();
@@ -28,6 +32,7 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, ErasureStatusCheck>();
         services.AddSingleton<StatusCheck, ProxyStatusCheck>();
         services.AddSingleton<StatusPoller>().AddHostedService(provider => provider.GetRequiredService<StatusPoller>());
+        services.AddSingleton<FindingLedger>().AddSingleton<FindingHistoryService>().AddHostedService<FindingRecorder>();
         services.AddSingleton<ErrorMailer>().AddHostedService<ErrorAlerts>();
         services.AddSingleton<BackupActions>();
         services.AddSingleton<SettingsService>().AddSingleton<SiloTester>();
@@ -49,6 +54,11 @@ public static class OperationsEndpoints
             .RequireScope(Scopes.ConsoleRead)
             .WithName("getStatus")
             .WithSummary("Returns the status of processes, storage, queues and backups, and how to fix any problems.");
+        status
+            .MapGet("history", ListHistoryAsync)
+            .RequireScope(Scopes.ConsoleRead)
+            .WithName("listStatusHistory")
+            .WithSummary("Lists the findings of the last 90 days with their start and end, latest first.");
         status
             .MapPost("backup", (Caller caller, StatusActions service, CancellationToken cancellationToken) =>
                 service.RecordBackupAsync(caller, cancellationToken)
@@ -93,6 +103,7 @@ public static class OperationsEndpoints
             );
         settings
             .MapPost("tests/mail", TestMailAsync)
+            .AsLongRunning()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
@@ -114,6 +125,13 @@ public static class OperationsEndpoints
         var status = await service.GetStatusAsync(caller, http.RequestAborted);
         return status with { RequestProxyCheck = proxy.Inspect(http.Request) };
     }
+
+    private static async Task<ListPage<PastFinding>> ListHistoryAsync(
+        Caller caller,
+        FindingHistoryService service,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    ) => (await service.ListAsync(caller, query, cancellationToken)).Select(PastFinding.From);
 
     private static Task<ListPage<SettingInfo>> ListAsync(
         Caller caller,

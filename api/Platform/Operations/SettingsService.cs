@@ -5,8 +5,11 @@ internal sealed class SettingsService(
     IGrainFactory grains,
     EffectiveSettings localSettings,
     ProcessStore processes,
+    SettingsStatusCheck shared,
+    MailServerProvider mailServer,
     SiloTester silos,
-    StaffActions actions
+    StaffActions actions,
+    TimeProvider time
 )
 {
     private const int MaxAddressLength = 254;
@@ -46,6 +49,16 @@ internal sealed class SettingsService(
         return [.. settings];
     }
 
+    /// <summary>Returns how the running processes of a cluster disagree on one section of the settings.</summary>
+    public async Task<Finding[]> CompareAsync(Caller caller, string section, CancellationToken cancellationToken)
+    {
+        actions.Authorize(caller, Scopes.Admin);
+        var all = await processes.ListAsync(cancellationToken);
+        var running = all.Where(process => !process.HasMissedHeartbeatsAt(time.GetUtcNow()));
+        var settings = await shared.ReadAsync(cancellationToken);
+        return [.. settings.Compare(running, section)];
+    }
+
     public Task<Finding[]> TestMailAsync(Caller caller, string to) =>
         actions.RunAsync(
             caller,
@@ -54,7 +67,9 @@ internal sealed class SettingsService(
             AuditDetails.FromString(ColumnText.Truncate(to)).Concerning(AuditSubject.Email(to)),
             () =>
                 to.Length <= MaxAddressLength && MailAddresses.IsValid(to)
-                    ? silos.TestEachSiloAsync(async id => [await grains.GetProbeGrain(id).TestMailAsync(to)])
+                    ? silos.TestEachSiloAsync(async id =>
+                        [await grains.GetProbeGrain(id).TestMailAsync(to, mailServer.IsSetInConfiguration)]
+                    )
                     : throw ProblemException.ForField(
                         "to",
                         Translatable("Enter an email address such as ada@example.org.")

@@ -25,6 +25,7 @@ internal static class PrivacyEndpoints
             .MapPost("export", (Caller caller, RecordSelection body, PrivacyService privacy, HttpContext http) =>
                 ExportAsync(caller, body, ExportFormat.Json, privacy, http)
             )
+            .AsLongRunning()
             .WithName("exportPersonalData")
             .WithAuditAction(PlatformAudit.ExportPersonalData)
             .WithSummary("Exports up to 100 records as JSON.")
@@ -35,6 +36,7 @@ internal static class PrivacyEndpoints
             .MapPost("export.html", (Caller caller, RecordSelection body, PrivacyService privacy, HttpContext http) =>
                 ExportAsync(caller, body, ExportFormat.Html, privacy, http)
             )
+            .AsLongRunning()
             .WithName("exportPersonalDataAsHtml")
             .WithAuditAction(PlatformAudit.ExportPersonalData)
             .WithSummary("Exports up to 100 records as an HTML document in the caller's language.")

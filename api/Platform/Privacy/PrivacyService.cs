@@ -100,6 +100,7 @@ internal sealed partial class PrivacyService(
         var report = await ReadReportAsync(requested, cancellationToken);
         while (report.Pending && time.GetElapsedTime(startedAt) < s_completionWait)
         {
+            RequestTimer.MarkAsLongRunning();
             await Task.Delay(s_pollInterval, time, cancellationToken);
             report = await ReadReportAsync(requested, cancellationToken);
         }

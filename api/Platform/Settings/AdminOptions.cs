@@ -1,6 +1,7 @@
 namespace Actors.Api.Settings;
 
 /// <summary>The initial administrator credential.</summary>
+[PerProcess]
 public sealed class AdminOptions : ISettings
 {
     private const int MinTokenLength = 16;

@@ -1,6 +1,7 @@
 namespace Actors.Api.Settings;
 
 /// <summary>HTTPS with certificates from a local certificate authority, for phones on the local network.</summary>
+[PerProcess]
 public sealed class HttpsOptions : ISettings
 {
     public const int DefaultPort = 5443;

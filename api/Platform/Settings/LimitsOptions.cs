@@ -33,4 +33,8 @@ public sealed class LimitsOptions : ISettings
     /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int? Reads { get; set; }
+
+    /// <summary>The duration from which a request is logged and reported as slow. Default: 00:00:01.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.1", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan SlowAfter { get; set; } = TimeSpan.FromSeconds(1);
 }

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 namespace Actors.Api.Settings;
 
 /// <summary>The reverse proxies in front of the API process.</summary>
+[PerProcess]
 internal sealed class ProxyOptions : ISettings
 {
     public static string Section => "Proxy";

@@ -71,6 +71,7 @@ internal static class WebhookEndpoints
         one.MapPost("test", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.TestAsync(caller, id, cancellationToken)
             )
+            .AsLongRunning()
             .WithName("testWebhook")
             .WithAuditAction(PlatformAudit.TestWebhook)
             .WithSummary("Queues a test event of type `webhook.test` for delivery.");

@@ -16,17 +16,21 @@ public static class Findings
         new(subject, level, TranslateAll(message), remedy is null ? null : TranslateAll(remedy), detail)
         {
             Kind = message.English,
+            MessageWithoutNames = message.Values.Count == 0 ? null : TranslateAll(message.WithoutNames()),
         };
 
     /// <summary>Returns the text in the given language, or in English if it has no such translation.</summary>
     public static string GetText(this TranslatedText text, Language language) =>
         text.Translations.FirstOrDefault(translation => translation.Language == language.Code)?.Text ?? text.En;
 
-    private static TranslatedText TranslateAll(LocalizableText text)
+    /// <summary>Creates a text from its translations, which include the English one.</summary>
+    internal static TranslatedText Combine(ImmutableArray<TextTranslation> translations)
     {
-        var translations = Languages
-            .All.Select(language => new TextTranslation(language.Code, language.Translate(text)))
-            .ToImmutableArray();
-        return new(Language.English.Translate(text), Languages.Choose(["fr"]).Translate(text), translations);
+        var english = translations.First(translation => translation.Language == Language.English.Code).Text;
+        var french = translations.FirstOrDefault(translation => translation.Language == "fr")?.Text;
+        return new(english, french ?? english, translations);
     }
+
+    private static TranslatedText TranslateAll(LocalizableText text) =>
+        Combine([.. Languages.All.Select(language => new TextTranslation(language.Code, language.Translate(text)))]);
 }

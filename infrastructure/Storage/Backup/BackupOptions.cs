@@ -8,6 +8,7 @@ public sealed class BackupOptions : ISettings
     public static string Section => "Backup";
 
     /// <summary>Whether Actors makes a backup every night, and deletes the expired ones. Default: true.</summary>
+    [PerProcess]
     public bool Automatic { get; set; } = true;
 
     /// <summary>
@@ -15,12 +16,14 @@ public sealed class BackupOptions : ISettings
     /// in the data folder.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? Folder { get; set; }
 
     /// <summary>
     /// With PostgreSQL, a local folder for the unencrypted working copy of a backup or restore. Default: the data folder.
     /// </summary>
     [NotSecret]
+    [PerProcess]
     public string? WorkFolder { get; set; }
 
     /// <summary>The passphrase that encrypts new backups and decrypts backups on restore. Default: none.</summary>

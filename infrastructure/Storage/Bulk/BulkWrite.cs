@@ -31,6 +31,7 @@ public sealed class BulkWrite
         Func<BulkWrite, Task<TResult>> work
     )
     {
+        RequestTimer.MarkAsLongRunning();
         var bulk = new BulkWrite(size, total, progress);
         try
         {

@@ -84,6 +84,21 @@ CREATE TABLE cluster_process (
   settings text   NOT NULL
 );
 
+-- The history of the status page. kind: a hash of the message without its values. seen_at: the end, if it has ended.
+-- message: JSON, in each language.
+-- Owner: grains/Platform/Operations
+CREATE TABLE finding_period (
+  kind       $key$   NOT NULL,
+  started_at bigint  NOT NULL,
+  seen_at    bigint  NOT NULL,
+  has_ended  boolean NOT NULL,
+  subject    text    NOT NULL,
+  is_error   boolean NOT NULL,
+  message    text    NOT NULL,
+  detail     text,
+  PRIMARY KEY (kind, started_at)
+);
+
 -- Leases for work that only one process of a cluster may do at a time.
 -- Owner: infrastructure/Storage
 CREATE TABLE lease (

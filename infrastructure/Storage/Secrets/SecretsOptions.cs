@@ -12,6 +12,7 @@ public sealed class SecretsOptions : ISettings
     /// <summary>
     /// The old passphrase, while it is being changed. Without Secrets:Key, the stored secrets are decrypted.
     /// </summary>
+    [PerProcess]
     public string? PreviousKey { get; set; }
 
     /// <summary>

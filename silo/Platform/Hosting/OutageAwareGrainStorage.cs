@@ -8,12 +8,14 @@ namespace Actors.Silo.Hosting;
 /// Decorates grain storage so that database errors surface as <see cref="IOException"/>, without addresses or secrets.
 /// Reads are retried, because the pool may still hold broken connections after an outage.
 /// </summary>
-internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansDatabase database) : IGrainStorage
+internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansDatabase database, DatabaseWaits waits)
+    : IGrainStorage
 {
     private const int MaxReadAttempts = 3;
 
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
+        using var wait = waits.Begin();
         for (var attempt = 1; ; attempt++)
         {
             try
@@ -43,6 +45,7 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
     /// </summary>
     private async Task WriteAsync(Func<Task> write)
     {
+        using var wait = waits.Begin();
         try
         {
             await database.WriteAsync(async () =>

@@ -17,6 +17,7 @@ public sealed partial class ProcessHeartbeat(
     MailServerProvider mailServer,
     SkippedItemTracker skipped,
     RequestFailures requests,
+    SlownessTracker slowness,
     IServiceProvider container,
     TimeProvider time,
     ILogger<ProcessHeartbeat> logger
@@ -36,6 +37,7 @@ public sealed partial class ProcessHeartbeat(
     public static void Register(IServiceCollection services, ProcessRole role) =>
         services
             .AddSingleton<RequestFailures>()
+            .AddSingleton<SlownessTracker>()
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<ProcessHeartbeat>(provider, role))
             .AddHostedService(provider => provider.GetRequiredService<ProcessHeartbeat>());
 
@@ -57,6 +59,7 @@ public sealed partial class ProcessHeartbeat(
             RuntimeVersion = DotNetRuntime.Current.ToString(),
             JobProblems = FindJobProblems(),
             FailingRequests = requests.ListFailing() is { Count: > 0 } failing ? failing : null,
+            Slowness = slowness.Current,
         };
 
     public override Task StartAsync(CancellationToken cancellationToken)

@@ -136,7 +136,8 @@ public static class SiloHosting
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
             new OutageAwareGrainStorage(
                 services.GetRequiredKeyedService<IGrainStorage>(AdoNetProviderName),
-                services.GetRequiredService<OrleansDatabase>()
+                services.GetRequiredService<OrleansDatabase>(),
+                services.GetRequiredService<Tables>().DatabaseWaits
             )
         );
         silo.AddAdoNetGrainStorage(AdoNetProviderName, options => options.Configure<
@@ -162,7 +163,12 @@ public static class SiloHosting
             )
         );
         silo.Services.Decorate<IReminderTable>(
-            (table, services) => new DurableReminderTable(table, services.GetRequiredService<OrleansDatabase>())
+            (table, services) =>
+                new DurableReminderTable(
+                    table,
+                    services.GetRequiredService<OrleansDatabase>(),
+                    services.GetRequiredService<Tables>().DatabaseWaits
+                )
         );
         return silo;
     }

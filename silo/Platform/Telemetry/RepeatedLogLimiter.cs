@@ -23,10 +23,10 @@ internal sealed class RepeatedLogLimiter(TimeProvider time)
     {
         note = "";
         // Never suppress AuditTrail's entries. They hold audit events that could not be stored, and may be the only
-        // record of them.
+        // record of them. SlowRequestReporter has a limit of its own, which leaves room for several routes.
         if (
             entry.LogLevel is not (LogLevel.Warning or LogLevel.Error)
-            || entry.Category is "Actors.Api.Auth.AuditTrail"
+            || entry.Category is "Actors.Api.Auth.AuditTrail" or "Actors.Api.Operations.SlowRequestReporter"
         )
         {
             return true;

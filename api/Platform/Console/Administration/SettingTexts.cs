@@ -338,6 +338,11 @@ internal static class SettingTexts
             Translatable("Technical settings for your IT team."),
             [
                 new(
+                    "Limits:SlowAfter",
+                    Translatable("Duration of a slow request"),
+                    Translatable("Requests that take longer appear in the log and on the status page.")
+                ),
+                new(
                     "Urls",
                     Translatable("Addresses to listen on"),
                     Translatable("Where this server accepts connections from browsers.")

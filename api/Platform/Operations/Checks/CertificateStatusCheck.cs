@@ -10,6 +10,8 @@ internal sealed class CertificateStatusCheck(CertificateFiles files) : StatusChe
 {
     private static readonly TimeSpan s_maxNotice = TimeSpan.FromDays(21);
 
+    public override bool KeepsNames => true;
+
     public override StatusReport ReadLocal(StatusReport status) => status with { Certificates = files.States };
 
     public override IEnumerable<Finding> Evaluate(StatusReport status)

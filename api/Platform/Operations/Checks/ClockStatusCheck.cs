@@ -7,6 +7,8 @@ internal sealed class ClockStatusCheck(DateGuard dates, DeviceClocks devices) : 
 {
     private static readonly TimeSpan s_reportPeriod = TimeSpan.FromDays(1);
 
+    public override bool KeepsNames => true;
+
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,
         CancellationToken cancellationToken

@@ -5,6 +5,8 @@ namespace Actors.Api.Operations;
 /// <summary>Reports background jobs that fail or stall.</summary>
 internal sealed class JobStatusCheck(IEnumerable<JobSignInAdvice> signInAdvice) : StatusCheck(order: 800)
 {
+    public override bool KeepsNames => true;
+
     public override IEnumerable<Finding> Evaluate(StatusReport status) =>
         status.RunningProcesses.SelectMany(process => process.JobProblems ?? [], DescribeJobProblem);
 

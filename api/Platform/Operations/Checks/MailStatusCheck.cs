@@ -28,7 +28,7 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
                 StatusSubjects.Queues,
                 Error,
                 Translatable("Emails are queued, but no process sends them."),
-                Translatable("Set up the mail server in Settings › Email.")
+                GetSetupRemedy(status, stored)
             );
         }
         else if (stored.MailPause is { } pause)
@@ -56,5 +56,20 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
                 )
             );
         }
+    }
+
+    /// <summary>The console cannot change a mail server that is in an API process's configuration.</summary>
+    private static LocalizableText GetSetupRemedy(StatusReport status, StoredStatus stored)
+    {
+        var silos = status.RunningProcesses.Where(process => process.Role is ProcessRole.Silo).ToList();
+        var isConfigured = status.RunningProcesses.Any(process =>
+            stored.SharedSettings?.IsConfigured(process, "Mail:Host") is true
+        );
+        return isConfigured && silos.Count > 0
+            ? Translatable(
+                "Silos send the emails. Check Mail:Enabled, Mail:Host and the other Mail settings of {silos}, and restart them.",
+                string.Join(", ", silos.Select(silo => silo.Name))
+            )
+            : Translatable("Set up the mail server in Settings › Email.");
     }
 }

@@ -7,6 +7,8 @@ internal sealed class ProcessStatusCheck() : StatusCheck(order: 400)
 {
     private const int MaxClockSkewSeconds = 5;
 
+    public override bool KeepsNames => true;
+
     public override IEnumerable<Finding> Evaluate(StatusReport status)
     {
         if (!status.GrainsAnswer)

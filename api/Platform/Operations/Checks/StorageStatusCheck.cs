@@ -8,6 +8,8 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data, Ba
 {
     private const long MinFreeBytes = 1_000_000_000;
 
+    public override bool KeepsNames => true;
+
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,
         CancellationToken cancellationToken

@@ -15,6 +15,11 @@ public abstract class StatusCheck(int order, ProductModule? product = null)
     /// <summary>Whether its findings are emailed to the administrators. Those about mail are not.</summary>
     public virtual bool IsEmailed => true;
 
+    /// <summary>
+    /// Whether the history keeps the values in its messages. They must then never name a person or a record.
+    /// </summary>
+    public virtual bool KeepsNames => false;
+
     /// <summary>The figures to publish as metrics.</summary>
     public virtual IEnumerable<StatusGauge> Gauges => [];
 

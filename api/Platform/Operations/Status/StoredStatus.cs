@@ -41,6 +41,8 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>The time that was expected instead of the clock's, or null if the date is plausible.</summary>
     internal DateTimeOffset? ExpectedTime { get; init; }
 
+    internal SharedSettings? SharedSettings { get; init; }
+
     internal ClockSetBack? ClockSetBack { get; init; }
 
     /// <summary>The problems with a reverse proxy that administrators' consoles have found.</summary>

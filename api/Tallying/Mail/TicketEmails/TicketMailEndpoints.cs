@@ -70,6 +70,7 @@ internal static class TicketMailEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPost("mailing/resend", ResendManyAsync)
+            .AsLongRunning()
             .WithName("resendCodes")
             .WithAuditAction(TallyAudit.SendCodes)
             .WithSummary("Emails the tickets of some attendees, even if they were sent before.")

@@ -61,6 +61,7 @@ internal static class CampaignLifecycleEndpoints
             );
         campaign
             .MapPost("copy", CopyAsync)
+            .AsLongRunning()
             .RequireScope(TallyScopes.Admin)
             .WithName("copyCampaign")
             .WithAuditAction(TallyAudit.CopyCampaign)

@@ -17,6 +17,7 @@ internal static class ShopEndpoints
         MapSetup(commands.MapGroup("").RequireCampaignScope(TallyScopes.Admin));
         commands
             .MapPost("shop/sync", SynchroniseAsync)
+            .AsLongRunning()
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("synchroniseShop")
             .WithAuditAction(TallyAudit.SynchroniseShop)
@@ -58,6 +59,7 @@ internal static class ShopEndpoints
             .WithSummary("Lists the check-in lists of one of the shop's events.");
         campaign
             .MapPost("shop/preview", PreviewAsync)
+            .AsLongRunning()
             .WithName("previewShop")
             .WithAuditAction(TallyAudit.PreviewShop)
             .WithSummary("Returns what connecting a check-in list would do. Changes nothing.");
