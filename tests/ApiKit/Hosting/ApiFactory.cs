@@ -167,6 +167,8 @@ public class ApiFactory : IAsyncDisposable
             ["Data:Path"] = DataPath,
             ["Admin:Token"] = AdminToken,
             ["Backup:Automatic"] = "false",
+            // What a test sees must not depend on how busy this machine is.
+            ["Limits:SlowAfter"] = "01:00:00",
             // Print only errors to the test output. Silence SignalR too, because it logs every rejected hub call as an
             // error.
             ["Logging:Console:LogLevel:Default"] = "Error",

@@ -13,9 +13,9 @@ internal static class JobTrigger
     )!;
 
     /// <summary>Runs the job once. The run may overlap one that the job's timer started.</summary>
-    public static Task RunNowAsync(this ClusterJob job) =>
+    public static Task RunNowAsync(this PeriodicService job) =>
         (Task)s_runOnce.Invoke(job, [TestContext.Current.CancellationToken])!;
 
     public static Task RunJobAsync<TJob>(this IServiceProvider api)
-        where TJob : ClusterJob => api.GetServices<IHostedService>().OfType<TJob>().Single().RunNowAsync();
+        where TJob : PeriodicService => api.GetServices<IHostedService>().OfType<TJob>().Single().RunNowAsync();
 }

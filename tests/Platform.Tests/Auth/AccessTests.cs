@@ -75,6 +75,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         console.read              GET    /api/status/
         admin                     POST   /api/status/backup
         admin                     POST   /api/status/confirm-date
+        console.read              GET    /api/status/history
         admin                     POST   /api/status/losses/{id}/confirm
         admin                     DELETE /api/status/processes/{name}
         admin                     GET    /api/tokens/

@@ -42,6 +42,7 @@ public static class PersonalDataCatalog
         new("retention_setting", NotPersonal, "Configured periods"),
         new("organisation_setting", NotPersonal, "The organisation's profile, logo, modules and mail server"),
         new("cluster_process", NotPersonal, "Heartbeats and settings of processes"),
+        new("finding_period", NotPersonal, "Past findings of the status page, without names of records"),
         new("job_run", NotPersonal, "When jobs last ran"),
         new("lease", NotPersonal, "Which process leads a job"),
         new("log_head", NotPersonal, "Log positions"),

@@ -5,7 +5,7 @@ public sealed class RestoreCatalogTests
 {
     private const string PlatformStorageWithoutWithdrawals = """
         audit_event audit_subject cluster cluster_process console_session erasure former_staff grain_state import_choices
-        history_entry
+        finding_period history_entry
         job_run lease log_head membership_copy orleansquery probe reminder retention_setting schemaversions silo
         staff_challenge staff_link storage_epoch storage_generation used_login used_nonce webhook_cursor webhook_delivery
         data_gap fact total total_name

@@ -53,7 +53,62 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
 
         Assert.Equal([process], await store.ListAsync(Cancellation));
         Assert.Equal("smtp", (await store.ReadSettingsAsync("a-1", Cancellation))![0].Value);
+        Assert.Equal("smtp", (await store.ListSettingsAsync(Cancellation))["a-1"][0].Value);
         Assert.True(await store.DeleteAsync("a-1", Cancellation));
         Assert.Null(await store.ReadSettingsAsync("a-1", Cancellation));
     }
+
+    [Fact]
+    public async Task FindingPeriods_FromSeveralProcessesAndRestarts_AreJoinedUntilTheyEnd()
+    {
+        var store = Storage.GetService<FindingPeriodStore>();
+
+        await store.SaveAsync([CreatePeriod("a", 0, 0, hasEnded: false)], Cancellation);
+        await store.SaveAsync([CreatePeriod("a", 30, 40, hasEnded: true)], Cancellation);
+        await store.SaveAsync([CreatePeriod("a", 1, 35, hasEnded: false)], Cancellation);
+        FindingPeriod[] later = [CreatePeriod("a", 50, 55, hasEnded: true), CreatePeriod("a", 70, 70, hasEnded: false)];
+        await store.SaveAsync(later, Cancellation);
+        await store.SaveAsync(later, Cancellation);
+
+        var periods = await store.ListAsync(Cancellation);
+        Assert.Equal(
+            [(AtMinute(70), AtMinute(70), false), (AtMinute(50), AtMinute(55), true), (AtMinute(0), AtMinute(40), true)],
+            periods.Select(period => (period.StartedAt, period.SeenAt, period.HasEnded))
+        );
+        Assert.Equal("Stockage", periods[0].Message.Fr);
+    }
+
+    [Fact]
+    public async Task FindingPeriods_AfterACleanUp_AreBoundedInNumberAndAge()
+    {
+        var store = Storage.GetService<FindingPeriodStore>();
+        foreach (var minutes in Enumerable.Range(0, FindingPeriodStore.MaxCount + 2).Chunk(100))
+        {
+            await store.SaveAsync(minutes.Select(i => CreatePeriod($"{i}", i, i, hasEnded: false)), Cancellation);
+        }
+
+        await store.CleanUpAsync(AtMinute(3), AtMinute(600), Cancellation);
+        var count = await Storage
+            .GetService<Tables>()
+            .FindAsync<int>("SELECT count(*) FROM finding_period", parameters: null, Cancellation);
+        Assert.Equal(FindingPeriodStore.MaxCount, count);
+        Assert.Equal("2", Assert.Single(await store.ListAsync(Cancellation), period => period.HasEnded).Key);
+
+        await store.CleanUpAsync(AtMinute(3), AtMinute(501) + FindingPeriodStore.MaxAge, Cancellation);
+        Assert.Equal("501", Assert.Single(await store.ListAsync(Cancellation)).Key);
+    }
+
+    private static DateTimeOffset AtMinute(int minute) => DateTimeOffset.UnixEpoch.AddYears(56).AddMinutes(minute);
+
+    private static FindingPeriod CreatePeriod(string key, int start, int seen, bool hasEnded) =>
+        new(
+            key,
+            "storage",
+            FindingLevel.Error,
+            Findings.Create("", FindingLevel.Error, Translatable("Storage")).Message,
+            Detail: null,
+            AtMinute(start),
+            AtMinute(seen),
+            hasEnded
+        );
 }
