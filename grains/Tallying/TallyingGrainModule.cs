@@ -153,6 +153,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ImportBaselineStore>()
             .AddSingleton<ImportProgressStore>()
             .AddSingleton<ImportTicketStore>()
+            .AddSingleton<TicketSearchStore>()
             .AddSingleton<ImportTicketLoader>()
             .AddSingleton<ImportPlanLoader>()
             .AddSingleton<ImportWriter>()

@@ -173,7 +173,7 @@ public static class ImportEndpoints
             result.Rows.Count,
             result.Id,
             [.. changes.Take(MaxReportedRows)],
-            result.Missing?.Page(new ListQuery(Limit: MaxReportedRows)),
+            result.Missing,
             table.GuessedCharset
         );
     }

@@ -17,8 +17,11 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     /// <summary>The ID with which the import can be undone, or null.</summary>
     public Guid? Id { get; init; }
 
-    /// <summary>The stored records that the file does not list, or null if they are not reported.</summary>
-    public IReadOnlyList<ExistingRecord>? Missing { get; init; }
+    /// <summary>The first stored records that the file does not list, or null if they are not reported.</summary>
+    public ListPage<ExistingRecord>? Missing { get; init; }
+
+    /// <summary>Reads all of <see cref="Missing"/>, which can be costly.</summary>
+    public Func<CancellationToken, Task<IReadOnlyList<ExistingRecord>>>? ListAllMissing { get; init; }
 
     /// <summary>The number of stored records that are blocked because the file does not list them.</summary>
     public int BlockedWithoutRow { get; init; }

@@ -203,11 +203,11 @@ CREATE INDEX tally_certificate_no_recipient ON tally_certificate (campaign, revo
   WHERE lower(substr(coalesce(holder_email, buyer_email), 1, 254)) IS NULL;
 CREATE INDEX tally_certificate_signed ON tally_certificate (campaign, signed_until, change);
 CREATE INDEX tally_certificate_ticket ON tally_certificate (ticket_id, ordinal) WHERE ticket_id IS NOT NULL;
--- A small import finds the tickets of past sessions by this key and by tally_attendee_reference. It reads the tickets
--- without a session anyway, so they are left out. Queries must repeat the expressions: see ImportTicketStore.
+-- A small import finds tickets by this key and by tally_attendee_reference. Queries must repeat the expressions: see
+-- ImportTicketStore.
 CREATE INDEX tally_certificate_identity
   ON tally_certificate (campaign, (CAST(import_baseline AS $json$) ->> 'identity'))
-  WHERE session_id IS NOT NULL AND import_baseline IS NOT NULL;
+  WHERE import_baseline IS NOT NULL;
 -- The tickets for every session hold places, and are told of changes.
 CREATE INDEX tally_certificate_every_session ON tally_certificate (campaign) WHERE scope = 1;
 
@@ -782,8 +782,7 @@ CREATE INDEX tally_attendee_session ON tally_attendee (campaign, session_id, nam
 CREATE INDEX tally_attendee_session_surname ON tally_attendee (campaign, session_id, surname_key, certificate)
   WHERE session_id IS NOT NULL;
 -- See tally_certificate_identity.
-CREATE INDEX tally_attendee_reference ON tally_attendee (campaign, ltrim(reference, '0'))
-  WHERE session_id IS NOT NULL AND reference IS NOT NULL;
+CREATE INDEX tally_attendee_reference ON tally_attendee (campaign, ltrim(reference, '0')) WHERE reference IS NOT NULL;
 
 -- The dates that staff have ticked in the register. The audit log says who did, and no door or count reads them.
 -- holder_id: see TicketLineage. day: the number of days since 1 January of the year 1.

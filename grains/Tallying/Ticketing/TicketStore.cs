@@ -58,17 +58,10 @@ public sealed class TicketStore(Tables tables)
             ),
         ];
 
-    /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
+    /// <summary>Returns a campaign's certificates, including revoked ones, without those of past sessions.</summary>
     /// <param name="since">
     /// Restricts the result to certificates created or changed since this time, if not null.
     /// </param>
-    public Task<IReadOnlyList<PrintableTicket>> ListPrintableAsync(
-        string campaign,
-        DateTimeOffset? since,
-        CancellationToken cancellationToken
-    ) => ReadAllAsync(campaign, since, signedAfter: null, cancellationToken);
-
-    /// <summary>Like <see cref="ListPrintableAsync"/>, but without the tickets of sessions that are over.</summary>
     public Task<IReadOnlyList<PrintableTicket>> ListCurrentAsync(
         string campaign,
         DateTimeOffset? since,

@@ -105,7 +105,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
     {
         var people = await api
             .Services.GetRequiredService<TicketStore>()
-            .ListPrintableAsync(_campaign.Slug, since: null, Cancellation);
+            .ListCurrentAsync(_campaign.Slug, since: null, DateTimeOffset.MinValue, Cancellation);
         return [.. people.OrderBy(person => person.Certificate.Name, StringComparer.Ordinal)];
     }
 

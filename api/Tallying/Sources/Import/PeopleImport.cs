@@ -8,12 +8,14 @@ namespace Actors.Api.Tallying.Sources;
 /// </summary>
 internal sealed class PeopleImport(
     ImportSteps steps,
+    ImportPlanLoader loader,
     ImportJournal journal,
     ImportProgressStore progressStore,
     EventSessionStore sessions,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
-    CampaignActions actions
+    CampaignActions actions,
+    TimeProvider time
 )
 {
     public static ImportTarget GetTarget(string slug) => new("attendees", slug);
@@ -49,7 +51,7 @@ internal sealed class PeopleImport(
         }
 
         await access.RecordReadAsync(TallyAudit.PreviewImport);
-        return CreateResult(table, plan, isOffline);
+        return CreateResult(access, table, plan, isOffline);
     }
 
     /// <summary>Returns how far the campaign's latest import has got, or null if there has been none.</summary>
@@ -115,7 +117,7 @@ internal sealed class PeopleImport(
                 }
 
                 var applied = await steps.ApplyAsync(access, id, plan, progress);
-                return CreateResult(table, applied, isOffline) with { Id = id };
+                return CreateResult(access, table, applied, isOffline) with { Id = id };
             },
             result =>
                 AuditDetails.Join(
@@ -124,16 +126,31 @@ internal sealed class PeopleImport(
                 )
         );
 
-    /// <param name="wasOffline">Whether guessable barcodes were checked offline before the import.</param>
-    private static ImportResult CreateResult(ImportTable table, ImportPlan plan, bool wasOffline)
+    private async Task<IReadOnlyList<ExistingRecord>> ListMissingAsync(
+        CampaignAccess earlier,
+        ImportTable table,
+        DateTimeOffset issuedBy,
+        CancellationToken cancellationToken
+    )
     {
+        var access = await actions.AuthorizeAsync(earlier.Caller, earlier.Slug, Needs.Read | Needs.Exists);
+        using var lease = await limiter.AcquireAsync(access.Caller, table.Rows.Count, cancellationToken);
+        await access.RecordReadAsync(TallyAudit.PreviewImport);
+        return await loader.ListMissingAsync(access.Slug, table, issuedBy, cancellationToken);
+    }
+
+    /// <param name="wasOffline">Whether guessable barcodes were checked offline before the import.</param>
+    private ImportResult CreateResult(CampaignAccess access, ImportTable table, ImportPlan plan, bool wasOffline)
+    {
+        var now = time.GetUtcNow();
         var rows = plan.Rows;
         var count = rows.Count(row => row is { IsImported: true, IsBarcodeLost: false, Barcode.IsGuessable: true });
         var isOffline = table.OfflineGuessableBarcodes ?? wasOffline;
         return new(table, [.. rows.Select(row => row.Result)])
         {
             GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
-            Missing = plan.Missing,
+            Missing = plan.Missing is { } first ? new(first, plan.MissingCount) : null,
+            ListAllMissing = cancellationToken => ListMissingAsync(access, table, now, cancellationToken),
             ColumnReadings = plan.File.Names.DescribeReadings(),
             MaskSecrets = plan.File.Context.ShowCell,
             Questions = plan.Questions,

@@ -2,16 +2,22 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Everything that an import needs to know about a campaign.</summary>
 /// <param name="Tickets">The certificates in the order of their last changes, even revoked and erased ones.</param>
-/// <param name="Baselines">The result of <see cref="ImportBaselineStore.ListAsync"/>.</param>
+/// <param name="Baselines">The JSON that <see cref="ImportBaselineStore"/> has for each, in UTF-8.</param>
 public sealed record EventTickets(
     CertificateSecret Secret,
     EntryRulesHistory Rules,
     IReadOnlyList<CertificateInfo> Tickets,
-    IReadOnlyDictionary<Guid, string> Baselines
+    IReadOnlyDictionary<Guid, byte[]> Baselines
 )
 {
-    /// <summary>Null if <see cref="Tickets"/> is complete. Otherwise, it lacks tickets of past sessions.</summary>
+    /// <summary>Null if <see cref="Tickets"/> is complete. Otherwise, it has only what was looked up.</summary>
     public TicketLookups? Lookups { get; init; }
+
+    /// <summary>The counts that include the tickets that are not loaded, or null.</summary>
+    public TicketTotals? Totals { get; init; }
+
+    /// <summary>How many of the attendees whom the file lacks the plan lists, or null for all.</summary>
+    public int? MaxMissing { get; init; }
 
     /// <summary>Whether the campaign is known to have no tickets.</summary>
     public bool IsEmpty => Tickets.Count == 0 && Lookups is null;

@@ -12,12 +12,12 @@ public sealed class ImportBaselines
 
     private readonly CertificateSecret _secret;
     private readonly IReadOnlyList<CertificateInfo> _tickets;
-    private readonly IReadOnlyDictionary<Guid, string> _stored;
+    private readonly IReadOnlyDictionary<Guid, byte[]> _stored;
     private readonly TicketLookups? _lookups;
-    private readonly Dictionary<Guid, string> _inherited = [];
+    private readonly Dictionary<Guid, byte[]> _inherited = [];
     private readonly Dictionary<Guid, string?> _identities = [];
     private readonly Dictionary<string, string> _sharedHashes = new(StringComparer.Ordinal);
-    private ILookup<string?, LastRow>? _rowsByIdentity;
+    private Dictionary<string, Guid>? _certificatesByIdentity;
 
     internal ImportBaselines(EventTickets known)
     {
@@ -29,7 +29,7 @@ public sealed class ImportBaselines
         // The replacement of a lost ticket continues its history.
         foreach (var chain in new TicketChains(known.Tickets).All)
         {
-            string? latest = null;
+            byte[]? latest = null;
             foreach (var certificate in chain)
             {
                 if (_stored.TryGetValue(certificate.Id, out var own))
@@ -64,7 +64,7 @@ public sealed class ImportBaselines
     {
         if (!_identities.TryGetValue(certificate, out var identity))
         {
-            identity = Read(certificate).GetValueOrDefault(IdentityKey);
+            identity = ReadValue(certificate, IdentityKey);
             _identities.Add(certificate, identity);
         }
 
@@ -72,13 +72,11 @@ public sealed class ImportBaselines
     }
 
     /// <summary>Returns whether a ticket's row was cancelled or on hold in the last import.</summary>
-    internal bool WasWithdrawn(Guid certificate) => Read(certificate).ContainsKey(ImportedValue.BlockedKey);
+    internal bool WasWithdrawn(Guid certificate) => ReadValue(certificate, ImportedValue.BlockedKey) is not null;
 
     /// <summary>Returns the hash by which a resumed import is recognised.</summary>
     internal string HashFile(IEnumerable<PlannedRow> rows) =>
-        _secret.HashImportedValue(
-            string.Join('\n', rows.DistinctBy(row => row.Line).SelectMany(row => row.Result.Source.Cells))
-        );
+        _secret.HashImportedLines(rows.DistinctBy(row => row.Line).SelectMany(row => row.Result.Source.Cells));
 
     internal string HashType(PlannedRow row) => Hash(ImportedValue.TypeKey, row.Type?.Id ?? "");
 
@@ -86,18 +84,14 @@ public sealed class ImportBaselines
     internal LastRow? FindLastRow(string identity)
     {
         // A replaced certificate keeps the baseline that it had then, so its replacement must come first.
-        _rowsByIdentity ??= _tickets
+        _certificatesByIdentity ??= _tickets
             .OrderBy(ticket => ticket.Revoked)
-            .Select(ticket => Read(ticket.Id))
-            .ToLookup(
-                baseline => baseline.GetValueOrDefault(IdentityKey),
-                baseline => new LastRow(
-                    baseline.GetValueOrDefault(ImportedValue.TypeKey, NoTypeHash),
-                    IsValid: !baseline.ContainsKey(ImportedValue.BlockedKey)
-                ),
-                StringComparer.Ordinal
-            );
-        return _rowsByIdentity[HashIdentity(identity)].FirstOrDefault();
+            .Where(ticket => FindIdentity(ticket.Id) is not null)
+            .DistinctBy(ticket => FindIdentity(ticket.Id), StringComparer.Ordinal)
+            .ToDictionary(ticket => FindIdentity(ticket.Id)!, ticket => ticket.Id, StringComparer.Ordinal);
+        return _certificatesByIdentity.TryGetValue(HashIdentity(identity), out var certificate)
+            ? new(ReadValue(certificate, ImportedValue.TypeKey) ?? NoTypeHash, IsValid: !WasWithdrawn(certificate))
+            : null;
     }
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
@@ -138,9 +132,9 @@ public sealed class ImportBaselines
             }
 
             var json = ToJson(baseline, writer, buffer);
-            if (json != _stored.GetValueOrDefault(row.CertificateId))
+            if (!json.SequenceEqual(_stored.GetValueOrDefault(row.CertificateId).AsSpan()))
             {
-                changes[row.CertificateId] = json;
+                changes[row.CertificateId] = Encoding.UTF8.GetString(json);
             }
         }
 
@@ -148,7 +142,7 @@ public sealed class ImportBaselines
     }
 
     /// <summary>Sorts the keys, so that equal baselines have equal texts.</summary>
-    private static string ToJson(
+    private static ReadOnlySpan<byte> ToJson(
         Dictionary<string, string> baseline,
         Utf8JsonWriter writer,
         ArrayBufferWriter<byte> buffer
@@ -166,13 +160,34 @@ public sealed class ImportBaselines
 
         writer.WriteEndObject();
         writer.Flush();
-        return Encoding.UTF8.GetString(buffer.WrittenSpan);
+        return buffer.WrittenSpan;
     }
 
-    private Dictionary<string, string> Read(Guid certificate)
+    private byte[]? FindJson(Guid certificate) =>
+        _stored.GetValueOrDefault(certificate) ?? _inherited.GetValueOrDefault(certificate);
+
+    private Dictionary<string, string> Read(Guid certificate) =>
+        FindJson(certificate) is { } json ? JsonSerializer.Deserialize<Dictionary<string, string>>(json)! : [];
+
+    /// <summary>Reads one value without the others, because matching asks this of every ticket.</summary>
+    private string? ReadValue(Guid certificate, string key)
     {
-        var json = _stored.GetValueOrDefault(certificate) ?? _inherited.GetValueOrDefault(certificate);
-        return json is null ? [] : JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
+        if (FindJson(certificate) is not { } json)
+        {
+            return null;
+        }
+
+        var reader = new Utf8JsonReader(json);
+        while (reader.Read())
+        {
+            if (reader.TokenType is JsonTokenType.PropertyName && reader.ValueTextEquals(key))
+            {
+                reader.Read();
+                return reader.GetString();
+            }
+        }
+
+        return null;
     }
 
     private string Hash(string key, string value) => _secret.HashImportedValue($"{key}\n{value}");

@@ -17,6 +17,9 @@ public sealed class ImportPlanLoader(
     private const int MaxConcurrentTransfers = 16;
     private const int TicketsPerRead = 1_000;
 
+    /// <summary>As many as the API reports.</summary>
+    private const int MaxMissing = 1_000;
+
     /// <summary>Returns the plan for a file, or null if the campaign does not exist.</summary>
     /// <exception cref="TooManyTicketsException">The quantities add up to too many tickets.</exception>
     public async Task<ImportPlan?> PlanAsync(
@@ -42,26 +45,47 @@ public sealed class ImportPlanLoader(
         );
         return resumed == 0 ? plan : await CreatePlanAsync(slug, table, await LoadEventAsync(), cancellationToken);
 
-        async Task<EventTickets> LoadEventAsync()
-        {
-            var all = await sessions.ListAsync(
-                slug,
-                Entitlements.Always,
-                EventSession.MaxPerCampaign,
-                cancellationToken
-            );
-            return new(
-                secret,
-                await grains.GetEntryRulesGrain(slug).GetAsync(),
-                [],
-                ImmutableDictionary<Guid, string>.Empty
-            )
+        async Task<EventTickets> LoadEventAsync() =>
+            (await LoadWithoutTicketsAsync(slug, secret, cancellationToken)) with
             {
                 MayBeShown = mayShowTickets,
-                Sessions = all.ToDictionary(session => session.Id),
-                Now = time.GetUtcNow(),
+                MaxMissing = MaxMissing,
             };
+    }
+
+    /// <summary>Returns all attendees whom a file does not mention. It reads the whole campaign.</summary>
+    /// <param name="issuedBy">Leaves out later tickets, which the user cannot have meant to select.</param>
+    public async Task<IReadOnlyList<ExistingRecord>> ListMissingAsync(
+        string slug,
+        ImportTable table,
+        DateTimeOffset issuedBy,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await secrets.FindAsync(slug) is not { } secret)
+        {
+            return [];
         }
+
+        var withoutTickets = await LoadWithoutTicketsAsync(slug, secret, cancellationToken);
+        var (plan, known) = await ticketLoader.LoadAndPlanAsync(slug, table, withoutTickets, cancellationToken);
+        var later = known.Tickets.Where(ticket => ticket.GetIssueTime() > issuedBy).Select(ticket => ticket.Id);
+        return [.. plan.Missing!.ExceptBy(later, record => record.Id)];
+    }
+
+    private async Task<EventTickets> LoadWithoutTicketsAsync(
+        string slug,
+        CertificateSecret secret,
+        CancellationToken cancellationToken
+    )
+    {
+        var all = await sessions.ListAsync(slug, Entitlements.Always, EventSession.MaxPerCampaign, cancellationToken);
+        var rules = await grains.GetEntryRulesGrain(slug).GetAsync();
+        return new(secret, rules, [], ImmutableDictionary<Guid, byte[]>.Empty)
+        {
+            Sessions = all.ToDictionary(session => session.Id),
+            Now = time.GetUtcNow(),
+        };
     }
 
     private async Task<ImportPlan> CreatePlanAsync(

@@ -40,6 +40,7 @@ public static class ImportPlanner
         ErasedTicketRules.SameRowAsLastTime,
         ErasedTicketRules.CreatedWithoutSession,
         // The last checks before a row counts as a new attendee.
+        TicketLookups.NoteSearchesForCorrections,
         SessionImportRules.WithinEachSession(PersonRules.AskIfNameOrAddressChanged, CorrectionRules.AskIfCorrected),
         SessionImportRules.AskIfMoved,
         SessionImportRules.SamePersonWithoutSession,
@@ -88,18 +89,38 @@ public static class ImportPlanner
 
         draft.Apply(s_changeRules);
         EnsureOneRowPerTicket(draft);
+        var (missing, missingCount) = ListMissing(draft);
         return new(
             file,
             draft.AllRows,
             NewTypeRules.ListTypesToAdd(draft),
             [.. file.Questions, .. questions.Questions],
             baselines,
-            draft.Differences.ListMissing(
-                draft.AllRows,
-                draft.InListedSessions(draft.Tickets.All),
-                draft.PersonalNumbers
-            )
+            missing,
+            missingCount
         );
+    }
+
+    /// <remarks>A ticket that is not loaded has none of the file's keys, so it is missing.</remarks>
+    private static (List<ExistingRecord>? First, int Count) ListMissing(PlanDraft draft)
+    {
+        var known = draft.Known;
+        known.Lookups?.Sessions.UnionWith(known.Sessions.Count == 0 ? [null] : draft.Rows.Select(row => row.SessionId));
+        if (!known.MayBeShown)
+        {
+            return (null, 0);
+        }
+
+        var listable = draft
+            .InListedSessions(draft.Tickets.All)
+            .Where(ticket => ticket is { Revoked: false, Erased: false })
+            .ToList();
+        var unloadedCount = Math.Max(0, (known.Totals?.Listable ?? 0) - listable.Count);
+        var missing = ImportDifferences.ListMissing(draft.AllRows, listable);
+        var first = missing
+            .Take(known.MaxMissing ?? missing.Count)
+            .Select(ticket => draft.Differences.Describe(ticket, draft.PersonalNumbers));
+        return ([.. first], missing.Count + unloadedCount);
     }
 
     private static void EnsureOneRowPerTicket(PlanDraft draft)

@@ -109,7 +109,8 @@ internal sealed class PlanDraft
         }
 
         var tickets = Tickets.All.ToLookup(ticket => Tickets.GetLatest(ticket).SessionId);
-        foreach (var rows in Rows.GroupBy(row => row.SessionId).Where(same => tickets.Contains(same.Key)))
+        var bySession = Rows.GroupBy(row => row.SessionId);
+        foreach (var rows in bySession.Where(same => Known.Lookups is not null || tickets.Contains(same.Key)))
         {
             var part = (PlanDraft)MemberwiseClone();
             part.SessionId = rows.Key;

@@ -54,6 +54,13 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         return Base64Url.EncodeToString(hash.AsSpan(0, ImportHashBytes));
     }
 
+    /// <summary>Returns <see cref="HashImportedValue"/> of lines, without joining them in memory.</summary>
+    public string HashImportedLines(IEnumerable<string> lines)
+    {
+        var hash = _hasher.Hash(lines.Select((line, index) => index == 0 ? line : $"\n{line}").Prepend("import:"));
+        return Base64Url.EncodeToString(hash.AsSpan(0, ImportHashBytes));
+    }
+
     /// <summary>Returns the 22-character hash of a sign-up's link, mailbox or caller.</summary>
     public string HashForSignUp(string value) =>
         Base64Url.EncodeToString(_hasher.Hash($"sign-up:{value}").AsSpan(0, AccessKeyBytes));

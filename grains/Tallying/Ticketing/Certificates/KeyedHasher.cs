@@ -8,6 +8,18 @@ internal sealed class KeyedHasher(ImmutableArray<byte> key)
 {
     private readonly ConcurrentStack<IncrementalHash> _idle = new();
 
+    /// <summary>Hashes the concatenation of texts.</summary>
+    public byte[] Hash(IEnumerable<string> parts)
+    {
+        using var context = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, key.AsSpan());
+        foreach (var part in parts)
+        {
+            context.AppendData(Encoding.UTF8.GetBytes(part));
+        }
+
+        return context.GetHashAndReset();
+    }
+
     public byte[] Hash(string text)
     {
         var context = _idle.TryPop(out var idle)

@@ -7,8 +7,6 @@ public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
     public const string BlockedKey = "blocked";
     public const string IdentityKey = "identity";
 
-    private const int RowsPerRead = 5_000;
-
     /// <summary>Returns whether the last import read a status that blocks the ticket.</summary>
     internal static bool HasBlock(string? baseline) =>
         baseline is not null && ColumnTypes.FromJson<Dictionary<string, string>>(baseline).ContainsKey(BlockedKey);
@@ -20,35 +18,6 @@ public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
     /// <summary>Returns the hashed identity, as the index <c>tally_certificate_identity</c> has it.</summary>
     internal static string GetIdentitySql(Tables database) =>
         $"(CAST(tally_certificate.import_baseline AS {(database.IsPostgres ? "json" : "text")}) ->> '{IdentityKey}')";
-
-    /// <summary>Returns the baselines of a campaign, by certificate.</summary>
-    public async Task<Dictionary<Guid, string>> ListAsync(string campaign, CancellationToken cancellationToken)
-    {
-        var baselines = new Dictionary<Guid, string>();
-        var after = 0L;
-        while (true)
-        {
-            var page = await tables.ListAsync<BaselineRow>(
-                $"""
-                SELECT certificate, change, import_baseline FROM tally_certificate
-                WHERE campaign = @campaign AND change > @after AND import_baseline IS NOT NULL
-                ORDER BY change LIMIT {RowsPerRead}
-                """,
-                new { campaign, after },
-                cancellationToken
-            );
-            foreach (var row in page)
-            {
-                baselines[row.Certificate] = row.ImportBaseline;
-                after = row.Change;
-            }
-
-            if (page.Length < RowsPerRead)
-            {
-                return baselines;
-            }
-        }
-    }
 
     /// <summary>Replaces the baselines of certificates. Erased and unknown certificates are skipped.</summary>
     public async Task SaveAsync(IReadOnlyDictionary<Guid, string> baselines, CancellationToken cancellationToken)
@@ -123,6 +92,4 @@ public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
     /// <summary>Every writer of certificates locks the counter first, which prevents deadlocks between them.</summary>
     private SqlStatement[] WithLock(SqlStatement update) =>
         [TallyCounters.Certificates.Advance(time.GetUtcNow()), update];
-
-    private sealed record BaselineRow(Guid Certificate, long Change, string ImportBaseline);
 }

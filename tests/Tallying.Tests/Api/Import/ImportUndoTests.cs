@@ -187,8 +187,8 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
             .Services.GetRequiredService<TicketStore>()
             .ListAsync(_campaign.Slug, since: null, Cancellation);
         var baselines = await api
-            .Services.GetRequiredService<ImportBaselineStore>()
-            .ListAsync(_campaign.Slug, Cancellation);
+            .Services.GetRequiredService<ImportTicketStore>()
+            .ListBaselinesAsync(_campaign.Slug, Cancellation);
         return ColumnTypes.ToJson(
             tickets
                 .OrderBy(ticket => ticket.Id)

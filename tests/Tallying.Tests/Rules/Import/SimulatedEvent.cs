@@ -41,7 +41,8 @@ internal sealed class SimulatedEvent
     public ImportPlan Plan(ImportTable table)
     {
         var rules = new EntryRulesHistory(Revision: 0, [Rules], HighestLimit: 1);
-        var known = new EventTickets(Secret, rules, Tickets.List(), _baselines.ToDictionary())
+        var baselines = _baselines.ToDictionary(pair => pair.Key, pair => Encoding.UTF8.GetBytes(pair.Value));
+        var known = new EventTickets(Secret, rules, Tickets.List(), baselines)
         {
             Sessions = Tickets.Sessions,
             Now = Now,

@@ -49,23 +49,21 @@ public abstract partial class AttendanceConformance<THarness>
             s_secret,
             new(Revision: 0, [Scans.Rules], HighestLimit: 1),
             [],
-            new Dictionary<Guid, string>()
+            new Dictionary<Guid, byte[]>()
         )
         {
             Sessions = new[] { older, past, next }.ToDictionary(session => session.Id),
             Now = Scans.Time,
+            MaxMissing = 10,
         };
 
-        var (plan, known) = await loader.LoadAndPlanAsync("expo", table, empty, Cancellation);
+        var (plan, known) = Assert.NotNull(await loader.TryPlanWithLookupsAsync("expo", table, empty, Cancellation));
 
         var all = await loader.LoadAllAsync("expo", empty, Cancellation);
         var withoutPast = all with { Tickets = [.. all.Tickets.Where(other => other.SessionId != past.Id)] };
         Assert.Equal(Describe(Plan(all)), Describe(plan));
         Assert.NotEqual(Describe(Plan(withoutPast)), Describe(plan));
-        Assert.Equal(
-            all.Tickets.Select(other => other.Id).Except([bystander]),
-            known.Tickets.Select(other => other.Id)
-        );
+        Assert.DoesNotContain(bystander, known.Tickets.Select(other => other.Id));
 
         ImportPlan Plan(EventTickets tickets) => ImportPlanner.Plan(AttendeeFileReader.Read(table, tickets), tickets);
     }
@@ -86,6 +84,7 @@ public abstract partial class AttendanceConformance<THarness>
                 ),
                 .. plan.File.Context.Table.Rows.SelectMany(row => row.Cells, plan.File.Context.ShowCell),
                 .. plan.Questions.Select(question => $"{question.Id} {question.Answer} {question.Suggestion}"),
+                $"{plan.MissingCount} missing",
                 .. plan.Missing!.Select(missing => missing.ToString()),
             ]
         );

@@ -232,6 +232,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     public async Task ImportBaseline_SurvivesAnEdit_AndIsErasedWithItsTicketOrCampaign()
     {
         var baselines = Storage.GetService<ImportBaselineStore>();
+        var tickets = Storage.GetService<ImportTicketStore>();
         var certificates = Storage.GetService<CertificateStore>();
         var ticket = await CreateAttendeeAsync(Campaign);
         var other = await CreateAttendeeAsync("gala");
@@ -240,21 +241,22 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         var stored = (await certificates.FindAsync(ticket)).Content!;
 
         await certificates.SaveAsync(stored with { Revision = 2, Blocked = true }, "ABCD1234");
-        Assert.Equal(both[ticket], Assert.Single(await baselines.ListAsync(Campaign, Cancellation)).Value);
+        Assert.Equal(both[ticket], Assert.Single(await tickets.ListBaselinesAsync(Campaign, Cancellation)).Value);
 
         await certificates.SaveAsync(stored with { Revision = 3, Erased = true }, "ABCD1234");
         await Store.AnonymiseCertificatesAsync("gala", 0, Cancellation);
-        Assert.Empty(await baselines.ListAsync(Campaign, Cancellation));
-        Assert.Empty(await baselines.ListAsync("gala", Cancellation));
+        Assert.Empty(await tickets.ListBaselinesAsync(Campaign, Cancellation));
+        Assert.Empty(await tickets.ListBaselinesAsync("gala", Cancellation));
 
         await baselines.SaveAsync(both, Cancellation);
-        Assert.Empty(await baselines.ListAsync(Campaign, Cancellation));
+        Assert.Empty(await tickets.ListBaselinesAsync(Campaign, Cancellation));
     }
 
     [Fact]
     public async Task ImportBaseline_ErasedOnRequest_KeepsOnlyTheIdentityUntilAnonymisation()
     {
         var baselines = Storage.GetService<ImportBaselineStore>();
+        var tickets = Storage.GetService<ImportTicketStore>();
         var certificates = Storage.GetService<CertificateStore>();
         var ticket = await CreateAttendeeAsync(Campaign);
         var imported = new Dictionary<Guid, string> { [ticket] = """{"identity":"i","name":"a"}""" };
@@ -263,10 +265,10 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         await certificates.SaveAsync(stored, "ABCD1234");
 
         await certificates.SaveAsync(stored with { Revision = 3, Erased = true, Revoked = true }, "ABCD1234");
-        Assert.Equal("""{"identity":"i"}""", (await baselines.ListAsync(Campaign, Cancellation))[ticket]);
+        Assert.Equal("""{"identity":"i"}""", (await tickets.ListBaselinesAsync(Campaign, Cancellation))[ticket]);
 
         await Store.AnonymiseCertificatesAsync(Campaign, 0, Cancellation);
-        Assert.Empty(await baselines.ListAsync(Campaign, Cancellation));
+        Assert.Empty(await tickets.ListBaselinesAsync(Campaign, Cancellation));
     }
 
     /// <summary>Creates a walk-in with a barcode and a ticket email, who was admitted twice.</summary>

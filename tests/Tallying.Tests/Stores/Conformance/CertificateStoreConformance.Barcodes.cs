@@ -98,14 +98,14 @@ public abstract partial class CertificateStoreConformance<THarness>
         var added = CreateCertificate(Guid.NewGuid(), 1) with { Barcodes = [_strong] };
         Assert.Equal(existing.Id, Assert.Single(await Store.ListExistingAsync([existing.Id, added.Id], Cancellation)));
 
-        var stored = await Store.AddAsync([new(existing, "ABCD1234", "first"), new(added, "ABCD1235", "second")]);
+        var stored = await Store.AddAsync([new(existing, "ABCD1234", """{"identity":"first"}"""), new(added, "ABCD1235", """{"identity":"second"}""")]);
 
         Assert.Same(added, Assert.Single(stored));
         Assert.Equal(1, (await Store.FindAsync(existing.Id)).Content!.Version);
         Assert.Null(await FindOwnerAsync(_guessable));
         Assert.Equal(added.Id, await FindOwnerAsync(_strong));
-        var baselines = await Storage.GetService<ImportBaselineStore>().ListAsync("expo", Cancellation);
-        Assert.Equal(KeyValuePair.Create(added.Id, "second"), Assert.Single(baselines));
+        var baselines = await Storage.GetService<ImportTicketStore>().ListBaselinesAsync("expo", Cancellation);
+        Assert.Equal(KeyValuePair.Create(added.Id, """{"identity":"second"}"""), Assert.Single(baselines));
     }
 
     private Task<bool> SaveBarcodesAsync(Guid id, long version, BarcodeHash[]? barcodes) =>

@@ -113,7 +113,7 @@ internal sealed class EmptyCells(PlannedRow row, TicketFields stored, Booking bo
         value.Length > 0
         && (
             row.Incoming.ExportedTicket is null
-                ? row.Incoming.Metadata.Any(pair => pair.Value == value)
+                ? row.Incoming.ListMetadata().Any(pair => pair.Value == value)
                 : row.Result.Source.Cells.Contains(value, StringComparer.Ordinal)
         );
 

@@ -83,22 +83,13 @@ internal sealed class ImportDifferences(
         return lost.Count == 0 ? null : new("access_lost", JoinSentences(lost));
     }
 
-    /// <summary>Returns the attendees whom the file does not mention, or null if the caller may not see them.</summary>
+    /// <summary>Returns those of the tickets that the file does not mention.</summary>
     /// <remarks>
     /// A row that is refused or hidden still mentions its attendee, who must not be revoked. A row that the user's
     /// filter leaves out does not, because it often stands for a cancellation.
     /// </remarks>
-    public List<ExistingRecord>? ListMissing(
-        IReadOnlyList<PlannedRow> rows,
-        IEnumerable<CertificateInfo> known,
-        PersonalNumbers numbers
-    )
+    public static List<CertificateInfo> ListMissing(IReadOnlyList<PlannedRow> rows, List<CertificateInfo> tickets)
     {
-        if (!mayShowTickets)
-        {
-            return null;
-        }
-
         var matched = rows.Select(row => row.CertificateId).ToHashSet();
         var unmatched = rows.Where(row =>
             row.CertificateId == Guid.Empty && row.Incoming is { Quantity: not 0, SkipMark: not RowMark.LeftOut }
@@ -107,22 +98,7 @@ internal sealed class ImportDifferences(
             .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
             .Where(key => key.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
-        var missing = known.Where(ticket =>
-            ticket is { Revoked: false, Erased: false } && !matched.Contains(ticket.Id) && !IsMentioned(ticket)
-        );
-        return
-        [
-            .. missing.Select(ticket => new ExistingRecord(
-                ticket.Id,
-                Hide(ticket.Name),
-                ImportRow.JoinDetails(
-                    FormatSession(ticket.SessionId),
-                    Hide(ticket.Recipient),
-                    Hide(ticket.Reference),
-                    Hide(numbers.Describe(ticket))
-                )
-            )),
-        ];
+        return tickets.FindAll(ticket => !matched.Contains(ticket.Id) && !IsMentioned(ticket));
 
         bool IsMentioned(CertificateInfo ticket) =>
             mentions.Count > 0
@@ -130,6 +106,18 @@ internal sealed class ImportDifferences(
                 ListKeys(PersonKey.From(ticket)).Concat((ticket.Barcodes ?? []).Select(barcode => barcode.Value))
             );
     }
+
+    public ExistingRecord Describe(CertificateInfo ticket, PersonalNumbers numbers) =>
+        new(
+            ticket.Id,
+            Hide(ticket.Name),
+            ImportRow.JoinDetails(
+                FormatSession(ticket.SessionId),
+                Hide(ticket.Recipient),
+                Hide(ticket.Reference),
+                Hide(numbers.Describe(ticket))
+            )
+        );
 
     private static string[] ListKeys(PersonKey key) => [key.TicketNumber, key.Email, key.Name];
 

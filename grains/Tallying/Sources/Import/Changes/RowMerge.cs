@@ -246,8 +246,8 @@ internal sealed class RowMerge(PlannedRow row)
             && row.Ticket is { Email: not "" } known
             && known.Email == (known.Booking?.BuyerEmail ?? known.Email);
         return followsBuyer && row.Booking is { BuyerEmail: not "" } booking
-            ? [new(HolderKeys.Email, booking.BuyerEmail), .. _incoming.Metadata]
-            : _incoming.Metadata;
+            ? [new(HolderKeys.Email, booking.BuyerEmail), .. _incoming.ListMetadata()]
+            : _incoming.ListMetadata();
     }
 
     private ImportedValue[] ListBookingValues()

@@ -29,6 +29,7 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
             .Select(row => (New: row.Key.Email, Old: Likeness.GetTicketEmail(row)))
             .Distinct()
             .ToLookup(change => change.New, change => change.Old, StringComparer.Ordinal);
+        pairs.ForEach(row => draft.Known.Lookups?.AddHolderAddress(row.SessionId, Likeness.GetTicketEmail(row)));
         var similarNames = new SimilarNames(tickets.Select(GetName).Distinct(StringComparer.Ordinal));
         pairs.AddRange(By(ListAddresses, GetAddress, row => IsCandidate(row) && Likeness.HasSameNameRespelt(row)));
         pairs.AddRange(By(row => similarNames.ListLike(GetName(row)), GetName, IsCandidate));

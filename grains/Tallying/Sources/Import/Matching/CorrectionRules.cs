@@ -19,6 +19,12 @@ internal static class CorrectionRules
             .Where(ticket => !listedNames.Contains(draft.Tickets.GetKey(ticket).Name))
             .Count(ticket => ticket is { Revoked: false, Blocked: false } && MayBeFromThisList(draft, ticket));
         var isComplete = !NamesakeRules.SuggestsOtherList(missingCount, matchedCount);
+        if (isComplete && pairs.Count + renumbered.Count + matchedCount > 0)
+        {
+            var sample = NamesakeRules.CreateSampleOfOtherList(draft, matchedCount);
+            draft.Known.Lookups?.Samples.Add(sample with { OnlyImported = true, OnlyWithoutKeys = !HasKeyColumn(draft) });
+        }
+
         var isSameList =
             missingCount == 0 || (matchedCount > 0 && (isComplete || matchedCount * 2 >= draft.Rows.Count()));
 
@@ -115,11 +121,12 @@ internal static class CorrectionRules
     /// <summary>A sign-up, or a number that the file has no column for, shows another source.</summary>
     private static bool MayBeFromThisList(PlanDraft draft, CertificateInfo ticket)
     {
-        var columns = draft.Table.Columns;
-        var hasKeyColumn = columns[AttendeeFields.TicketNumber] > 0 || columns[AttendeeFields.Barcode] > 0;
         var hasKey = ticket.Reference.Length > 0 || TicketIndex.HasBarcode(ticket);
-        return (hasKeyColumn || !hasKey) && draft.Baselines.FindIdentity(ticket.Id) is not null;
+        return (HasKeyColumn(draft) || !hasKey) && draft.Baselines.FindIdentity(ticket.Id) is not null;
     }
+
+    private static bool HasKeyColumn(PlanDraft draft) =>
+        draft.Table.Columns[AttendeeFields.TicketNumber] > 0 || draft.Table.Columns[AttendeeFields.Barcode] > 0;
 
     private static bool HadThisNumber(PlanDraft draft, PlannedRow row) =>
         row is { Barcode: null, Key.TicketNumber: not "" } && draft.Ids.FindCreatedFor(row)?.Id == row.CertificateId;

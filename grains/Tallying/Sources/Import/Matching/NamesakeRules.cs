@@ -61,6 +61,11 @@ internal static class NamesakeRules
             .Count(ticket => !unmatchedNames.Contains(draft.Tickets.GetKey(ticket).Name));
         if (!SuggestsOtherList(missingCount, matched.Count))
         {
+            if (matched.Exists(row => RestsOnName(row, draft.PersonalNumbers)))
+            {
+                draft.Known.Lookups?.Samples.Add(CreateSampleOfOtherList(draft, matched.Count));
+            }
+
             return [];
         }
 
@@ -85,7 +90,13 @@ internal static class NamesakeRules
 
     /// <summary>Returns whether so many attendees are missing that they may come from another list.</summary>
     public static bool SuggestsOtherList(int missingCount, int matchedCount) =>
-        missingCount >= Math.Max(MinSizeOfOtherList, matchedCount / 10);
+        missingCount >= GetSizeOfOtherList(matchedCount);
+
+    /// <summary>Asks for enough of the tickets that are not loaded to decide <see cref="SuggestsOtherList"/>.</summary>
+    public static TicketSample CreateSampleOfOtherList(PlanDraft draft, int matchedCount) =>
+        new(draft.SessionId, GetSizeOfOtherList(matchedCount));
+
+    private static int GetSizeOfOtherList(int matchedCount) => Math.Max(MinSizeOfOtherList, matchedCount / 10);
 
     private static bool IsDoubtfulPurchase(PlannedRow row, PersonKey ticket)
     {

@@ -34,9 +34,17 @@ internal sealed class PersonalNumbers(int column, string key)
         {
             lookups.Names.UnionWith(rows.Select(row => row.Key.Name));
 
-            // An earlier column wins a tie if any ticket has it, whatever that ticket's name.
+            var unseen = candidates.Where(numbers => !stored.Contains(numbers.Header)).ToList();
+            foreach (var session in rows.Select(row => row.SessionId).Distinct())
+            {
+                lookups.Searches.UnionWith(
+                    unseen.Select(numbers => new TicketSearch(session, TicketSearchKind.MetadataKey, numbers.Header))
+                );
+            }
+
+            // An earlier column wins a tie if any ticket has it, whatever that ticket's name and session.
             var earlier = candidates.Take(candidates.IndexOf(best));
-            lookups.NeedsAllTickets |= score == 0 && earlier.Any(numbers => !stored.Contains(numbers.Header));
+            lookups.NeedsAllTickets |= score == 0 && known.Sessions.Count > 0 && earlier.Any(unseen.Contains);
         }
 
         return best;

@@ -3,11 +3,11 @@ namespace Actors.Tallying.Sources;
 /// <summary>Finds names that have further words, or a typo in each word, without comparing every pair.</summary>
 internal sealed class ResemblingNames(IEnumerable<string> names)
 {
-    private const int MaxWords = 6;
+    public const int MaxWords = 6;
     private const int MaxComparisons = 20;
 
     /// <summary>Names are indexed by this many first and last letters, because a typo rarely changes both.</summary>
-    private const int EdgeLength = 3;
+    public const int EdgeLength = 3;
 
     private readonly Lazy<ILookup<string, Entry>> _byKey = new(() =>
         names
@@ -47,7 +47,7 @@ internal sealed class ResemblingNames(IEnumerable<string> names)
                 (one, other) => string.CompareOrdinal(one, other) < 0 ? $"{one} {other}" : $"{other} {one}"
             );
 
-    private static string[] ListEdges(string word) =>
+    public static string[] ListEdges(string word) =>
         word.Length <= EdgeLength ? [word] : [word[..EdgeLength], word[^EdgeLength..]];
 
     private sealed record Entry(string Name, string[] Words);

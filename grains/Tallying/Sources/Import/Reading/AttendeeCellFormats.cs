@@ -22,7 +22,14 @@ internal static class AttendeeCellFormats
         var erased = known.Tickets.Where(ticket => ticket.Erased).Select(ticket => ticket.Id).ToHashSet();
         return table
             .Rows.Select(row => table.GetCell(row, AttendeeFields.TicketNumber))
-            .Where(number => erased.Count > 0 && FormattedNumbers.IsFormatted(number))
-            .Where(number => erased.Contains(DerivedIds.Derive(known.Secret, number, attempt: 0)));
+            .Where(number => (erased.Count > 0 || known.Lookups is not null) && FormattedNumbers.IsFormatted(number))
+            .Where(IsErased);
+
+        bool IsErased(string number)
+        {
+            var id = DerivedIds.Derive(known.Secret, number, attempt: 0);
+            known.Lookups?.Certificates.Add(id);
+            return erased.Contains(id);
+        }
     }
 }

@@ -29,16 +29,8 @@ internal sealed class AttendeeRowReader(
         )
     );
 
-    private static readonly string[] s_standardKeys =
-    [
-        HolderKeys.Email,
-        TicketKeys.Reference,
-        HolderKeys.Company,
-        HolderKeys.LatinName,
-    ];
-
     private readonly ImportTable _table = context.Table;
-    private readonly (int Column, string Key)[] _extraColumns = ListExtraColumns(context.Table);
+    private readonly MetadataColumns _metadataColumns = new(context.Table);
 
     public IncomingTicket Read(SheetRow row)
     {
@@ -58,7 +50,7 @@ internal sealed class AttendeeRowReader(
         var email = emailCell.Length > 0 && MailAddresses.IsValid(emailCell) ? emailCell : "";
         var ownEmail = attendeeEmail.Length > 0 ? email : "";
 
-        var metadata = ReadMetadata(cells, ownEmail, reference, company);
+        var metadata = _metadataColumns.Read(cells, ownEmail);
         var details = ImportRow.JoinDetails(
             emailCell,
             company,
@@ -79,7 +71,8 @@ internal sealed class AttendeeRowReader(
             Name = name,
             OwnEmail = ownEmail,
             Category = category,
-            Metadata = metadata,
+            MetadataColumns = _metadataColumns,
+            ScreenedMetadata = cells.HasOmitted ? metadata : [],
             ValidityStart = start,
             ValidityEnd = end,
             IsEndless = CellFormats.IsEndless(row[_table.Columns[AttendeeFields.ValidityEnd]]),
@@ -95,41 +88,6 @@ internal sealed class AttendeeRowReader(
         return ticket.TakesPart
             ? RefuseIfInvalid(ticket, barcode, startProblem ?? (ticket.RepeatsEnd ? null : endProblem))
             : LeaveOut(ticket);
-    }
-
-    private static (int Column, string Key)[] ListExtraColumns(ImportTable table)
-    {
-        var used = table.Columns.Where(pair => !pair.Key.SharesColumn).Select(pair => pair.Value);
-        return
-        [
-            .. table
-                .MetadataColumns.Except(used)
-                .Select(column => (Column: column, Key: AttendeeFields.GetMetadataKey(table, column)))
-                .ExceptBy(s_standardKeys, extra => extra.Key, StringComparer.Ordinal),
-        ];
-    }
-
-    private ImmutableArray<TextPair> ReadMetadata(RowCells cells, string email, string reference, string company)
-    {
-        var metadata = new List<TextPair>();
-        AddUnlessEmpty(HolderKeys.Email, email);
-        AddUnlessEmpty(TicketKeys.Reference, reference);
-        AddUnlessEmpty(HolderKeys.Company, company);
-        AddUnlessEmpty(HolderKeys.LatinName, cells.Read(AttendeeFields.LatinName));
-        foreach (var (column, key) in _extraColumns)
-        {
-            metadata.Add(new(key, cells.Read(column)));
-        }
-
-        return [.. metadata];
-
-        void AddUnlessEmpty(string key, string value)
-        {
-            if (value.Length > 0)
-            {
-                metadata.Add(new(key, value));
-            }
-        }
     }
 
     private RowStatus ReadStatus(SheetRow row, string typeLabel)

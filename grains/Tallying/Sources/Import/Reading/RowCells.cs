@@ -3,7 +3,8 @@ using Actors.Importing;
 namespace Actors.Tallying.Sources;
 
 /// <summary>Reads the cells of one row that will be stored, and leaves out those that contain a barcode.</summary>
-internal sealed class RowCells(ImportContext context, SheetRow row)
+/// <param name="isScreened">Whether the cells are known to contain no barcode.</param>
+internal sealed class RowCells(ImportContext context, SheetRow row, bool isScreened = false)
 {
     private readonly int _barcodeColumn = context.Table.Columns[AttendeeFields.Barcode];
 
@@ -24,7 +25,7 @@ internal sealed class RowCells(ImportContext context, SheetRow row)
 
     private string OmitBarcode(string text)
     {
-        var containsBarcode = context.Detector.ContainsBarcode(text, Barcode);
+        var containsBarcode = !isScreened && context.Detector.ContainsBarcode(text, Barcode);
         HasOmitted |= containsBarcode;
         return containsBarcode ? "" : text;
     }

@@ -88,6 +88,10 @@ internal static class SessionImportRules
             .OfType<Guid>()
             .CountBy(id => id)
             .ToDictionary();
+        var unloaded = (known.Totals?.BySession ?? ImmutableDictionary<Guid, int>.Empty).ToDictionary(
+            total => total.Key,
+            total => total.Value - known.Tickets.Count(ticket => !ticket.Revoked && ticket.SessionId == total.Key)
+        );
         var freeing = known
             .Tickets.Where(ticket => ticket.Scope is SessionScope.Every)
             .IntersectBy(leaving.Select(row => row.CertificateId), ticket => ticket.Id)
@@ -118,7 +122,10 @@ internal static class SessionImportRules
                 return s_over;
             }
 
-            var taken = ticketsAfterwards[session.Id] + otherPlaces.GetValueOrDefault(session.Id);
+            var taken =
+                ticketsAfterwards[session.Id]
+                + unloaded.GetValueOrDefault(session.Id)
+                + otherPlaces.GetValueOrDefault(session.Id);
             return taken > session.Places
                 ? new(
                     "session_overbooked",
