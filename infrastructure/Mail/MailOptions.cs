@@ -82,9 +82,19 @@ public sealed class MailOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The most emails that all processes together send per hour, evenly spaced. Default: no limit.</summary>
+    /// <summary>
+    /// The most emails that all processes together send per hour, evenly spaced. Default: 1,800 for Microsoft 365, and
+    /// otherwise no limit.
+    /// </summary>
     [Range(1, HighestRate, ErrorMessage = "{0} must be {1} to {2}")]
     public int? MaxPerHour { get; set; }
+
+    /// <summary>
+    /// The most emails in any 24 hours. Mailings leave a fifth of them to urgent emails. Default: the limit of Microsoft
+    /// 365 or Gmail, and otherwise no limit.
+    /// </summary>
+    [Range(1, HighestRate, ErrorMessage = "{0} must be {1} to {2}")]
+    public int? MaxPerDay { get; set; }
 
     public bool IsSendingEnabled => Enabled && Host is not null;
 
@@ -109,8 +119,12 @@ public sealed class MailOptions : ISettings
     /// <summary>Returns whether a host is this machine, to which a password may be sent unencrypted.</summary>
     public static bool IsLoopback(string? host) => host is "localhost" or "127.0.0.1" or "::1";
 
-    /// <summary>Returns the shortest time between two emails.</summary>
-    public TimeSpan GetSendingInterval() => MaxPerHour is { } rate ? TimeSpan.FromHours(1) / rate : TimeSpan.Zero;
+    /// <summary>Returns the limits in effect: those that are set, or else those of the provider.</summary>
+    public MailLimits GetLimits()
+    {
+        var provider = MailLimits.OfProvider(Host, User);
+        return new(MaxPerHour ?? provider.PerHour, MaxPerDay ?? provider.PerDay);
+    }
 
     /// <summary>Returns the application that signs in with OAuth, or null if OAuth is not used.</summary>
     public OAuthClient? GetOAuthClient() =>

@@ -15,8 +15,18 @@ public static class MailServiceCollectionExtensions
             .AddSingleton<MailQueue>()
             .AddSingleton<MailLayout>()
             .AddSingleton<MailIdentity>()
+            .AddSingleton<SharedConnectionSlot>()
             .AddSingleton<DirectMailer>()
             .AddSingleton<MailThrottle>();
-        return sendsMail ? services.AddSingleton<MailReviews>().AddHostedService<MailSender>() : services;
+        if (sendsMail)
+        {
+            services
+                .AddSingleton<MailReviews>()
+                .AddSingleton<MailDelivery>()
+                .AddSingleton<MailConnections>()
+                .AddHostedService<MailSender>();
+        }
+
+        return services;
     }
 }

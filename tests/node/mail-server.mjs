@@ -40,7 +40,15 @@ function start(settings, say) {
   const deferred = new Set();
   // settings.quota lists, for each attempt in turn, whether the account's quota refuses it.
   const quota = settings.quota ?? [];
+  // settings.refusals lists the replies that the next commands get: { signIn, sender, recipient, content }.
+  const refusal = (stage) => {
+    const reply = settings.refusals?.[stage]?.shift();
+    return reply ? refuse(Number(reply.slice(0, 3)), reply.slice(4)) : undefined;
+  };
+  const counts = { connections: 0, signIns: 0, mostOpen: 0 };
+  const open = new Set();
   const server = new SMTPServer({
+    maxClients: settings.maxClients,
     secure: settings.secure ?? false,
     disabledCommands: settings.disabled ?? [],
     authMethods: settings.methods ?? ['PLAIN', 'LOGIN'],
@@ -50,11 +58,25 @@ function start(settings, say) {
     cert: settings.cert,
     disableReverseLookup: true,
     closeTimeout: 1,
-    onAuth: (auth, _session, done) =>
-      auth.username === settings.user && (auth.password ?? auth.accessToken) === settings.password
+    onConnect: (session, done) => {
+      counts.connections++;
+      open.add(session.id);
+      counts.mostOpen = Math.max(counts.mostOpen, open.size);
+      done();
+    },
+    onClose: (session) => open.delete(session.id),
+    onAuth: (auth, _session, done) => {
+      counts.signIns++;
+      const refused = refusal('signIn');
+      if (refused) return done(refused);
+      return auth.username === settings.user && (auth.password ?? auth.accessToken) === settings.password
         ? done(null, { user: auth.username })
-        : done(refuse(535, 'wrong name or password')),
+        : done(refuse(535, 'wrong name or password'));
+    },
+    onMailFrom: (_from, _session, done) => done(refusal('sender')),
     onRcptTo: ({ address }, _session, done) => {
+      const refused = refusal('recipient');
+      if (refused) return done(refused);
       if (address.startsWith('nobody')) return done(refuse(550, `no such user ${address}`));
       if (address.startsWith('poison')) return done(refuse(554, '5.7.1 rejected by policy'));
       if (address.startsWith('grey-') && !deferred.has(address)) {
@@ -78,8 +100,14 @@ function start(settings, say) {
         done(refuse(550, '5.4.5 Daily user sending limit exceeded.'));
         return;
       }
+      const refused = refusal('content');
+      if (refused) {
+        done(refused);
+        return;
+      }
       const mail = await PostalMime.parse(raw);
       say({
+        ...counts,
         from: session.envelope.mailFrom.address,
         to: session.envelope.rcptTo.map(({ address }) => address),
         secure: session.secure,
@@ -108,7 +136,12 @@ function start(settings, say) {
           .filter((file) => file.mimeType === 'text/calendar' || file.mimeType === 'application/ics')
           .map(appointmentOf),
       });
+      // settings.drop ends the session after each mail, as after an idle timeout: with a 421, or silently.
+      const connection = [...server.connections].find(({ id }) => id === session.id);
+      if (session.envelope.rcptTo[0].address.startsWith('unconfirmed')) connection?.close();
       done();
+      if (settings.drop === 'reply') connection?.send(421, '4.4.2 Timeout - closing connection');
+      if (settings.drop === 'silent') connection?.close();
     },
   });
   server.on('error', () => {});

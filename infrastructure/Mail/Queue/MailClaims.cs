@@ -1,6 +1,6 @@
 namespace Actors.Mail;
 
-/// <summary>Claims emails one at a time, so that a stopped process holds back at most one, and not for long.</summary>
+/// <summary>Claims emails one at a time, so that a stopped process holds back few, and not for long.</summary>
 internal sealed partial class MailClaims(MailStore store, TimeProvider time, ILogger logger)
 {
     private const int MaxReasonLength = 1_000;
@@ -12,10 +12,12 @@ internal sealed partial class MailClaims(MailStore store, TimeProvider time, ILo
 
     private string _lastMailing = "";
 
-    public async Task<QueuedMail?> ClaimNextAsync()
+    /// <param name="allowsMailings">Whether the email may be part of a mailing.</param>
+    public async Task<QueuedMail?> ClaimNextAsync(bool allowsMailings = true)
     {
         var now = time.GetUtcNow();
-        var claimed = await store.ClaimDueAsync(now, now + s_duration, limit: 1, _lastMailing, CancellationToken.None);
+        var lastMailing = allowsMailings ? _lastMailing : null;
+        var claimed = await store.ClaimDueAsync(now, now + s_duration, limit: 1, lastMailing, CancellationToken.None);
         if (claimed is [{ Mailing: { Length: > 0 } mailing }])
         {
             _lastMailing = mailing;
@@ -40,10 +42,14 @@ internal sealed partial class MailClaims(MailStore store, TimeProvider time, ILo
         }
         catch (OperationCanceledException)
         {
-            await store.ReleaseAsync(mail.Id, time.GetUtcNow(), CancellationToken.None);
+            await ReleaseAsync(mail);
             throw;
         }
     }
+
+    /// <summary>Ends a claim without using an attempt.</summary>
+    public async Task ReleaseAsync(QueuedMail mail) =>
+        await store.ReleaseAsync(mail.Id, time.GetUtcNow(), CancellationToken.None);
 
     /// <summary>Ends a claim with the result of its attempt.</summary>
     /// <param name="isBlamed">See <see cref="MailServerState.Blames"/>.</param>

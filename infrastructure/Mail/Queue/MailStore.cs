@@ -50,16 +50,23 @@ public class MailStore(
     /// not marked as sent or failed by <paramref name="until"/>, it becomes due again. Emails that expire go first,
     /// then the other awaited ones, and then those of the mailing whose turn follows <paramref name="lastMailing"/>.
     /// </summary>
+    /// <param name="lastMailing">The mailing that had the last turn, or null to claim no email of a mailing.</param>
     /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
         DateTimeOffset now,
         DateTimeOffset until,
         int limit,
-        string lastMailing,
+        string? lastMailing,
         CancellationToken cancellationToken
     )
     {
         var due = $"state = {(int)MailState.Queued} AND next_attempt_at <= @now";
+        var mailingLanes = lastMailing is null
+            ? ""
+            : $"""
+                UNION ALL {SelectLane(2, "mailing > @lastMailing")}
+                UNION ALL {SelectLane(3, "mailing > '' AND mailing <= @lastMailing")}
+                """;
 
         // SQLite plans a statement again whenever its LIMIT is bound, and this one runs for each email.
         var ids = await tables.ListAsync<string>(
@@ -68,8 +75,7 @@ public class MailStore(
               SELECT * FROM (SELECT 0 AS lane, '' AS mailing, expires_at AS turn, id FROM mail
                 WHERE {due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT {limit}) AS expiring
               UNION ALL {SelectLane(1, "mailing = ''")}
-              UNION ALL {SelectLane(2, "mailing > @lastMailing")}
-              UNION ALL {SelectLane(3, "mailing > '' AND mailing <= @lastMailing")}) AS due
+              {mailingLanes}) AS due
             ORDER BY lane, mailing, turn, id LIMIT {limit}
             """,
             new { now, lastMailing },
@@ -226,6 +232,20 @@ public class MailStore(
     public ValueTask<DateTimeOffset?> GetNextDueTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
             $"SELECT min(next_attempt_at) FROM mail WHERE state = {(int)MailState.Queued}",
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns when the next email is due that is not part of a mailing, or null if there is none.</summary>
+    internal ValueTask<DateTimeOffset?> GetNextAwaitedTimeAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            $"""
+            SELECT min(due_at) FROM (
+              SELECT min(next_attempt_at) AS due_at FROM mail
+              WHERE state = {(int)MailState.Queued} AND expires_at IS NULL AND mailing = ''
+              UNION ALL SELECT min(next_attempt_at) FROM mail
+              WHERE state = {(int)MailState.Queued} AND expires_at IS NOT NULL) AS lanes
+            """,
             parameters: null,
             cancellationToken
         );

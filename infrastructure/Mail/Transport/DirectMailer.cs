@@ -3,7 +3,13 @@ using Actors.Http;
 namespace Actors.Mail;
 
 /// <summary>Sends one email from this process, without the queue. It needs neither the database nor a silo.</summary>
-public sealed class DirectMailer(MailIdentity identity, OutboundConnections outbound, TimeProvider time)
+/// <remarks>Its few emails do not count towards the limits. They use the reserve that mailings leave.</remarks>
+public sealed class DirectMailer(
+    MailIdentity identity,
+    SharedConnectionSlot slot,
+    OutboundConnections outbound,
+    TimeProvider time
+)
 {
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
@@ -15,17 +21,21 @@ public sealed class DirectMailer(MailIdentity identity, OutboundConnections outb
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var message = identity.CreateMessage(mail, server, time.GetUtcNow());
         using var session = new SmtpSession(server, new OAuthTokenCache(outbound, time), outbound)
         {
             HostName = identity.GetHostName(server),
         };
-        var result = await session.SendAsync(
-            identity.CreateMessage(mail, server, time.GetUtcNow()),
-            MailAddresses.Parse(server.From!).Address,
-            mail.To[0].Address,
-            linked.Token
-        );
-        await session.QuitAsync(linked.Token);
-        return result;
+        await slot.TakeAsync(linked.Token);
+        try
+        {
+            var from = MailAddresses.Parse(server.From!).Address;
+            return await session.SendAsync(message, from, mail.To[0].Address, linked.Token);
+        }
+        finally
+        {
+            await session.QuitAsync();
+            await slot.ReleaseAsync();
+        }
     }
 }

@@ -38,6 +38,7 @@ public sealed class MailServerProvider(MailOptions configured, OrganisationProvi
             Password = server.Password,
             From = configured.From ?? server.From,
             MaxPerHour = configured.MaxPerHour ?? server.MaxPerHour,
+            MaxPerDay = configured.MaxPerDay ?? server.MaxPerDay,
             Authority = configured.Authority,
             Templates = configured.Templates,
             Timeout = configured.Timeout,

@@ -12,8 +12,11 @@ public sealed record MailServerSettings(
     string From
 )
 {
-    /// <summary>The sending rate, or null for no limit.</summary>
+    /// <summary>The sending rate, or null for that of the provider.</summary>
     public int? MaxPerHour { get; init; }
+
+    /// <summary>The most emails in any 24 hours, or null for the limit of the provider.</summary>
+    public int? MaxPerDay { get; init; }
 
     /// <summary>Returns only the host, so that the password cannot reach a log.</summary>
     public override string ToString() => Host;

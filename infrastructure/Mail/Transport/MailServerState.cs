@@ -20,6 +20,12 @@ internal sealed record MailServerState
     /// <summary>Rises when sending pauses or resumes, so that an attempt that began earlier cannot undo that.</summary>
     public long Revision { get; init; }
 
+    /// <summary>The emails that count towards the daily limit. They are counted only while there is one.</summary>
+    public MailUsage? Usage { get; init; }
+
+    /// <summary>The average time between two emails of the last long mailing, or null if there was none.</summary>
+    public TimeSpan? EmailDuration { get; init; }
+
     /// <summary>
     /// Returns whether a fault follows one email: it was refused before, the server has accepted another since, and
     /// no other is being refused.
@@ -45,8 +51,10 @@ internal sealed record MailServerState
         var isRepeated = Suspect == Hash(mail) || (result.MayBeProvoked && mail.Faults > 0);
         var faults = result.MayConcernMail && isRepeated ? Math.Max(1, Faults) : Faults + 1;
         var seconds = Math.Min(s_firstDelay.TotalSeconds * Math.Pow(2, faults - 1), s_maxDelay.TotalSeconds);
-        var retryAt = now.AddSeconds(seconds);
-        return new()
+
+        // Each early attempt would be one more sign-in, and prolong the lockout.
+        var retryAt = fault is MailFault.SignInLimit ? now + s_maxDelay : now.AddSeconds(seconds);
+        return this with
         {
             NextTurnAt = retryAt > nextTurnAt ? retryAt : nextTurnAt,
             Pause = new(fault, SmtpReplies.RemoveAddresses(result.Reason ?? ""), Pause?.Since ?? now),

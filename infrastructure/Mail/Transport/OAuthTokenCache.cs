@@ -3,7 +3,7 @@ using Actors.Http;
 namespace Actors.Mail;
 
 /// <summary>Requests the access token for a mail server, and reuses it until shortly before it expires.</summary>
-/// <remarks>It is not thread-safe. Each background job has its own instance.</remarks>
+/// <remarks>Concurrent callers may each request a token.</remarks>
 public sealed class OAuthTokenCache(OutboundConnections outbound, TimeProvider time)
 {
     private const int MaxResponseBytes = 64 << 10;

@@ -8,8 +8,11 @@ using MimeKit;
 namespace Actors.Mail;
 
 /// <summary>An SMTP connection that is opened on first use, with the configured encryption and credentials.</summary>
+/// <remarks>It stays open between emails, and is opened again if the mail server has dropped it.</remarks>
 public sealed class SmtpSession : IDisposable
 {
+    private static readonly TimeSpan s_quitTimeout = TimeSpan.FromSeconds(1);
+
     private readonly SmtpClient _client;
     private readonly MailOptions _options;
     private readonly OAuthTokenCache _tokens;
@@ -39,6 +42,14 @@ public sealed class SmtpSession : IDisposable
         init => _client.LocalDomain = value;
     }
 
+    /// <summary>Returns whether the connection is to this server, with these credentials.</summary>
+    public bool IsFor(MailOptions server) =>
+        server.Host == _options.Host
+        && server.EffectivePort == _options.EffectivePort
+        && server.EffectiveSecurity == _options.EffectiveSecurity
+        && server.User == _options.User
+        && server.Password == _options.Password;
+
     /// <summary>Sends an email to one recipient.</summary>
     /// <exception cref="DependencyUnavailableException">
     /// The connection failed, or the mail server does not support the configured encryption or authentication.
@@ -50,6 +61,82 @@ public sealed class SmtpSession : IDisposable
         CancellationToken cancellationToken
     )
     {
+        var request = new Request(message, from, to);
+        if (_client.IsConnected && !HasConnectFailed)
+        {
+            // A server may end a session at any time: because it was idle, is old, or has carried enough emails. Before
+            // the content has started, nothing can have been delivered, so a new connection cannot cause a duplicate.
+            try
+            {
+                var result = await SendOnceAsync(request, cancellationToken);
+                var concernsSession = result.Fault is not null && (!result.MayConcernMail || !_client.IsConnected);
+                if (request.HasStarted || !concernsSession)
+                {
+                    return result;
+                }
+            }
+            catch (DependencyUnavailableException) when (!request.HasStarted)
+            {
+                // Only a failure of the new connection is an outage.
+            }
+        }
+
+        await QuitAsync();
+        return await SendOnceAsync(request, cancellationToken);
+    }
+
+    /// <summary>Keeps the mail server from closing an idle connection. If it has, the next email opens another.</summary>
+    public async Task KeepAliveAsync(CancellationToken cancellationToken)
+    {
+        if (!_client.IsConnected)
+        {
+            return;
+        }
+
+        try
+        {
+            await _client.NoOpAsync(cancellationToken);
+        }
+        catch (Exception exception) when (exception is SmtpCommandException || IsConnectionFailure(exception))
+        {
+            await QuitAsync();
+        }
+    }
+
+    /// <summary>
+    /// Sends QUIT and disconnects. It ignores failures, which do not affect the emails that were already accepted.
+    /// </summary>
+    public async Task QuitAsync()
+    {
+        if (_client.IsConnected)
+        {
+            using var timeout = new CancellationTokenSource(s_quitTimeout);
+            await _client
+                .DisconnectAsync(quit: true, timeout.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        _socket?.Dispose();
+    }
+
+    /// <summary>MailKit throws many unrelated exception types for connection problems.</summary>
+    private static bool IsConnectionFailure(Exception exception) =>
+        exception
+            is ProtocolException
+                or (IOException and not DependencyUnavailableException)
+                or System.Security.Authentication.AuthenticationException
+                or MailKit.Security.AuthenticationException
+                or SocketException
+                or TimeoutException
+                or ServiceNotConnectedException
+                or ServiceNotAuthenticatedException;
+
+    private async Task<SmtpResult> SendOnceAsync(Request request, CancellationToken cancellationToken)
+    {
         try
         {
             if (!_client.IsConnected)
@@ -59,12 +146,7 @@ public sealed class SmtpSession : IDisposable
                 HasConnectFailed = false;
             }
 
-            await _client.SendAsync(
-                message,
-                new MailboxAddress(name: null, from),
-                [new MailboxAddress(name: null, to)],
-                cancellationToken
-            );
+            await _client.SendAsync(request, cancellationToken);
             return new SmtpResult(SmtpVerdict.Taken, Reason: null);
         }
         catch (SmtpCommandException exception)
@@ -85,33 +167,10 @@ public sealed class SmtpSession : IDisposable
         {
             throw new DependencyUnavailableException(DeliveryErrors.HandshakeFailed, exception);
         }
-        // MailKit throws many unrelated exception types for connection problems. They are all outages.
-        catch (Exception exception)
-            when (exception
-                    is ProtocolException
-                        or (IOException and not DependencyUnavailableException)
-                        or System.Security.Authentication.AuthenticationException
-                        or MailKit.Security.AuthenticationException
-                        or SocketException
-                        or TimeoutException
-                        or ServiceNotConnectedException
-                        or ServiceNotAuthenticatedException
-            )
+        catch (Exception exception) when (IsConnectionFailure(exception))
         {
             throw new DependencyUnavailableException(exception.Message, exception);
         }
-    }
-
-    /// <summary>
-    /// Sends QUIT and disconnects. A failure here does not affect emails that the mail server has already accepted.
-    /// </summary>
-    public Task QuitAsync(CancellationToken cancellationToken) =>
-        _client.DisconnectAsync(quit: true, cancellationToken);
-
-    public void Dispose()
-    {
-        _client.Dispose();
-        _socket?.Dispose();
     }
 
     /// <remarks>
@@ -175,6 +234,7 @@ public sealed class SmtpSession : IDisposable
             await _client.AuthenticateAsync(new SaslMechanismOAuth2(_options.User!, token), cancellationToken);
         }
         catch (MailKit.Security.AuthenticationException exception)
+            when (SmtpReplies.ClassifySignIn(exception.Message) is not (MailFault.SignInLimit or MailFault.Busy))
         {
             _tokens.Discard();
             throw new SignInFailedException(
@@ -182,6 +242,19 @@ public sealed class SmtpSession : IDisposable
                     + "the application has the permission SMTP.SendAsApp and access to that mailbox.",
                 exception
             );
+        }
+    }
+
+    private sealed class Request(MimeMessage message, string from, string to)
+        : SmtpSendRequest(message, new MailboxAddress(name: null, from), [new MailboxAddress(name: null, to)])
+    {
+        /// <summary>Whether the mail server may have received any of the content.</summary>
+        public bool HasStarted { get; private set; }
+
+        public override void OnStarted(IMailTransport transport)
+        {
+            HasStarted = true;
+            base.OnStarted(transport);
         }
     }
 }

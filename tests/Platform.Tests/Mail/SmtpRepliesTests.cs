@@ -51,6 +51,17 @@ public sealed class SmtpRepliesTests
     [InlineData(SmtpStage.Content, 554, "Message rejected: Email address is not verified.", MailFault.Sender)]
     [InlineData(SmtpStage.Content, 432, "4.3.2 STOREDRV.ClientSubmit; sender thread limit exceeded", MailFault.Busy)]
     [InlineData(SmtpStage.Recipient, 501, "5.5.2 <a_b>: Helo command rejected: Invalid name", MailFault.HostName)]
+    [InlineData(SmtpStage.Content, 554, "5.2.2 mailbox full", MailFault.MailboxFull)]
+    [InlineData(SmtpStage.Content, 554, "5.2.2 Submission quota exceeded", MailFault.Quota)]
+    [InlineData(SmtpStage.Content, 550, "5.2.251 Sender throttled due to continuous errors.", MailFault.MailboxFull)]
+    [InlineData(SmtpStage.Content, 550, "5.2.252 Sender throttled due to continuous errors.", MailFault.Sender)]
+    [InlineData(SmtpStage.Content, 550, "5.2.253 Sender throttled due to continuous errors.", MailFault.AccountBlocked)]
+    [InlineData(SmtpStage.Sender, 550, "5.1.8 Access denied, bad outbound sender", MailFault.AccountBlocked)]
+    [InlineData(SmtpStage.Sender, 550, "5.7.0 Mail relay temporarily suspended due to abuse", MailFault.AccountBlocked)]
+    [InlineData(SmtpStage.Content, 550, "5.7.30 This message didn't pass DKIM authentication.", MailFault.Sender)]
+    [InlineData(SmtpStage.Content, 450, "4.2.1 Peak SMTP relay limit exceeded for customer.", MailFault.RateLimit)]
+    [InlineData(SmtpStage.Sender, 421, "4.4.2 Message submission rate has exceeded the limit", MailFault.RateLimit)]
+    [InlineData(SmtpStage.Recipient, 550, "5.7.1 Daily SMTP relay sending limit exceeded.", MailFault.Quota)]
     public void Classify_NotClearlyAboutTheEmail_IsAFault(SmtpStage stage, int code, string text, MailFault fault) =>
         Assert.Equal(fault, SmtpReplies.Classify(stage, code, text).Fault);
 
@@ -95,6 +106,9 @@ public sealed class SmtpRepliesTests
         SmtpVerdict.Refused
     )]
     [InlineData(SmtpStage.Content, 552, "Message is too long.", SmtpVerdict.Refused)]
+    [InlineData(SmtpStage.Recipient, 554, "5.2.2 mailbox full", SmtpVerdict.Refused)]
+    [InlineData(SmtpStage.Content, 552, "5.2.2 mailbox full", SmtpVerdict.Refused)]
+    [InlineData(SmtpStage.Recipient, 450, "4.2.1 The user is receiving email too quickly.", SmtpVerdict.Later)]
     public void Classify_AboutTheRecipientOrContent_IsNoFault(
         SmtpStage stage,
         int code,
@@ -107,4 +121,16 @@ public sealed class SmtpRepliesTests
         Assert.Null(result.Fault);
         Assert.Equal(verdict, result.Verdict);
     }
+
+    [Theory]
+    [InlineData("535: 5.7.8 Username and Password not accepted.", MailFault.SignIn)]
+    [InlineData("535: 5.7.139 Authentication unsuccessful, the user credentials were incorrect.", MailFault.SignIn)]
+    [InlineData("432: 4.7.12 A password transition is needed", MailFault.SignIn)]
+    [InlineData("454: 4.7.0 Too many sign-in attempts, please try again later.", MailFault.SignInLimit)]
+    [InlineData("451: 4.7.0 Temporary server error. Please try again later.", MailFault.Busy)]
+    [InlineData("535: 5.7.139 Authentication unsuccessful, basic authentication is disabled.", MailFault.OAuthRequired)]
+    [InlineData("535: 5.7.139 SmtpClientAuthentication is disabled for the Tenant.", MailFault.SignInNotAllowed)]
+    [InlineData("534: 5.7.9 Application-specific password required.", MailFault.SignInNotAllowed)]
+    public void ClassifySignIn_NamesAWrongPasswordOnlyIfTheReplyMayMeanOne(string reply, MailFault fault) =>
+        Assert.Equal(fault, SmtpReplies.ClassifySignIn(reply));
 }

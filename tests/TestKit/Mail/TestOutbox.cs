@@ -11,6 +11,7 @@ namespace Actors.TestKit;
 public sealed class TestOutbox(TimeProvider time)
 {
     private readonly IServiceProvider _services = TestStorage.CreateStore<IServiceProvider>();
+    private MailOptions _options = new();
 
     public IList<IMailReviewer> Reviewers { get; } = [];
 
@@ -22,26 +23,40 @@ public sealed class TestOutbox(TimeProvider time)
 
     public MailQueue Queue => new(Store, Tables.Signals, time);
 
-    public MailThrottle Throttle => new(new SettingStore(Tables), Store, Tables.Signals, time);
+    /// <summary>The throttle, with the mail server of the last sender.</summary>
+    public MailThrottle Throttle =>
+        new(new SettingStore(Tables), Store, MailServerProvider.Fixed(_options), Tables.Signals, time);
 
     private Tables Tables => _services.GetRequiredService<Tables>();
 
-    /// <summary>Sends one batch with a new sender, as another process would. Returns the number of attempts.</summary>
+    /// <summary>Sends the due emails with a new sender, as another process would. Returns the number of attempts.</summary>
     public async Task<int> SendDueAsync(MailOptions options)
     {
+        await using var sender = CreateSender(options);
+        return await sender.SendDueAsync();
+    }
+
+    /// <summary>Returns a sender that keeps its connections until it is disposed.</summary>
+    public TestMailSender CreateSender(MailOptions options)
+    {
+        _options = options;
         var organisations = OrganisationProvider.Fixed(new());
+        var identity = new MailIdentity(organisations, new MailLayout(organisations));
+        var outbound = OutboundConnections.CreateDirect();
+        var leases = new LeaseStore(Tables, time);
+        var slot = new SharedConnectionSlot(leases, Tables.Signals, time);
+        var connections = new MailConnections(leases, slot, outbound, identity, time);
         var staff = new StaffRecipients(Accounts, _services.GetRequiredService<FormerStaff>(), StaffKinds, time);
-        using var sender = new MailSender(
+        var sender = new MailSender(
             Store,
-            new MailReviews(Reviewers, staff, Queue, Store),
+            new MailDelivery(new MailReviews(Reviewers, staff, Queue, Store), identity, time),
+            connections,
             MailServerProvider.Fixed(options),
-            OutboundConnections.CreateDirect(),
             Throttle,
-            new MailIdentity(organisations, new MailLayout(organisations)),
             Tables.Signals,
             time,
             NullLogger<MailSender>.Instance
         );
-        return await sender.SendDueAsync(CancellationToken.None);
+        return new(sender, connections, new DirectMailer(identity, slot, outbound, time));
     }
 }

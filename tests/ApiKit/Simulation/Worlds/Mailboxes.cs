@@ -30,7 +30,7 @@ internal sealed class Mailboxes : IDisposable
             "--Mail:From=desk@example.org",
         ];
 
-    /// <summary>Whether the server turns connections away.</summary>
+    /// <summary>Whether the server turns connections away, and ends those that are open.</summary>
     public bool IsDown { get; set; }
 
     /// <summary>The emails in the order of their arrival.</summary>
@@ -70,6 +70,12 @@ internal sealed class Mailboxes : IDisposable
         var recipient = "";
         while (await reader.ReadLineAsync() is { } command)
         {
+            if (IsDown)
+            {
+                await ReplyAsync("421 Service not available");
+                return;
+            }
+
             if (command.StartsWith("RCPT", StringComparison.Ordinal))
             {
                 recipient = command.Split('<', '>')[1];
