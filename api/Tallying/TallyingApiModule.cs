@@ -41,6 +41,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BadgeRenderer>();
         services.AddSingleton<BadgeService>();
         services.AddSingleton<TicketMailService>();
+        services.AddSingleton<MailingForecaster>();
         services.AddSingleton<TicketLookup>();
         services.AddSingleton<SampleMailService>();
         services.AddSingleton<AudienceService>();

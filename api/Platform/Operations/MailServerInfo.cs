@@ -5,7 +5,9 @@ namespace Actors.Api.Operations;
 /// <param name="User">The user name. It is masked if it comes from the configuration.</param>
 /// <param name="Enabled">The value of <c>Mail:Enabled</c>.</param>
 /// <param name="SetInConfiguration">Whether <c>Mail:Host</c> is set, so that the server cannot be changed here.</param>
-/// <param name="MaxPerHour">The most emails to send per hour, or null for no limit.</param>
+/// <param name="MaxPerHour">The most emails to send per hour, or null for the provider's limit.</param>
+/// <param name="MaxPerDay">The most emails to send in any 24 hours, or null for the provider's limit.</param>
+/// <param name="Limits">The limits in effect. Those of Microsoft 365 and Gmail apply by default.</param>
 /// <param name="Pause">Why the waiting emails are not being sent, or null.</param>
 internal sealed record MailServerInfo(
     string? Host,
@@ -17,5 +19,7 @@ internal sealed record MailServerInfo(
     bool Enabled,
     bool SetInConfiguration,
     int? MaxPerHour,
+    int? MaxPerDay,
+    MailLimits Limits,
     MailPause? Pause
 );

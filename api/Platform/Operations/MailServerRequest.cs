@@ -6,7 +6,8 @@ namespace Actors.Api.Operations;
 /// <param name="Password">
 /// The password. Omit it to keep the stored one, if the host, the port, the encryption and the user stay the same.
 /// </param>
-/// <param name="MaxPerHour">The most emails to send per hour, or null for no limit.</param>
+/// <param name="MaxPerHour">The most emails to send per hour, or null for the provider's limit, if it is known.</param>
+/// <param name="MaxPerDay">The most emails to send in any 24 hours, or null for the same default.</param>
 internal sealed record MailServerRequest(
     string? Host = null,
     string? From = null,
@@ -14,7 +15,8 @@ internal sealed record MailServerRequest(
     MailSecurity Security = MailSecurity.StartTls,
     string? User = null,
     string? Password = null,
-    int? MaxPerHour = null
+    int? MaxPerHour = null,
+    int? MaxPerDay = null
 )
 {
     /// <summary>Returns only the host, so that the password cannot reach a log.</summary>

@@ -29,6 +29,7 @@ internal sealed class MailServerService(
                 From = current.From,
                 Enabled = current.Enabled,
                 MaxPerHour = current.MaxPerHour,
+                MaxPerDay = current.MaxPerDay,
             };
         }
 
@@ -42,6 +43,8 @@ internal sealed class MailServerService(
             current.Enabled,
             isConfigured,
             current.MaxPerHour,
+            current.MaxPerDay,
+            current.GetLimits(),
             current.IsSendingEnabled ? await throttle.FindPauseAsync(cancellationToken) : null
         );
     }
@@ -66,8 +69,22 @@ internal sealed class MailServerService(
                     );
                 }
 
+                if (request.MaxPerDay is < 1 or > MailOptions.HighestRate)
+                {
+                    throw ProblemException.ForField(
+                        "maxPerDay",
+                        Translatable(
+                            "Enter a number of emails per day from 1 to {max}, or leave it empty.",
+                            MailOptions.HighestRate
+                        )
+                    );
+                }
+
                 var server = await ParseAsync(request);
-                return await ReplaceAsync(caller, server with { MaxPerHour = request.MaxPerHour });
+                return await ReplaceAsync(
+                    caller,
+                    server with { MaxPerHour = request.MaxPerHour, MaxPerDay = request.MaxPerDay }
+                );
             }
         );
 

@@ -40,21 +40,7 @@ public sealed class MailServerTest(
         }
         catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
-            var server = $"{mail.Host}:{mail.EffectivePort}";
-            var isTimeout = exception is OperationCanceledException;
-            return Findings.Create(
-                ProcessName,
-                Error,
-                isTimeout
-                    ? Translatable(
-                        "{server} did not respond within {seconds} s.",
-                        server,
-                        DirectMailer.Timeout.TotalSeconds
-                    )
-                    : Translatable("The connection to {server} failed.", server),
-                MailFaultTexts.GetRemedy(SmtpReplies.Classify(exception)),
-                isTimeout ? null : exception.Message
-            );
+            return DescribeFailure(exception);
         }
     }
 
@@ -70,19 +56,38 @@ public sealed class MailServerTest(
             );
         }
 
+        var message = result.Fault is { } cause and not MailFault.Unclear
+            ? MailFaultTexts.GetReason(cause)
+            : Translatable("The mail server rejected the email.");
         var remedy = result switch
         {
             { Fault: { } fault } => MailFaultTexts.GetRemedy(fault),
             { Verdict: SmtpVerdict.Later } => Translatable("The error is temporary. Try again in a few minutes."),
             _ => Translatable("Check the recipient’s address, and that the mail server allows this sender."),
         };
-        return Findings.Create(
-            ProcessName,
-            Error,
-            Translatable("The mail server rejected the email."),
-            remedy,
-            result.Reason
-        );
+        return Findings.Create(ProcessName, Error, message, remedy, result.Reason);
+    }
+
+    private Finding DescribeFailure(Exception exception)
+    {
+        var server = $"{mail.Host}:{mail.EffectivePort}";
+        var isTimeout = exception is OperationCanceledException;
+        var fault = SmtpReplies.Classify(exception);
+        var message = fault switch
+        {
+            _ when isTimeout => Translatable(
+                "{server} did not respond within {seconds} s.",
+                server,
+                DirectMailer.Timeout.TotalSeconds
+            ),
+            MailFault.Connection or MailFault.Encryption or MailFault.SignIn or MailFault.Unclear => Translatable(
+                "The connection to {server} failed.",
+                server
+            ),
+            _ => MailFaultTexts.GetReason(fault),
+        };
+        var detail = isTimeout ? null : exception.Message;
+        return Findings.Create(ProcessName, Error, message, MailFaultTexts.GetRemedy(fault), detail);
     }
 
     private OutgoingMail CreateText() =>

@@ -127,9 +127,12 @@ internal static class SettingTexts
                 new(
                     "Mail:MaxPerHour",
                     Translatable("Emails per hour"),
-                    Translatable(
-                        "Emails are spaced evenly to stay within your provider’s limit. Leave it empty for no limit."
-                    )
+                    Translatable("Emails are spaced evenly to stay within your provider’s limit.")
+                ),
+                new(
+                    "Mail:MaxPerDay",
+                    Translatable("Emails per day"),
+                    Translatable("Mailings leave a fifth of them to urgent emails, such as confirmation codes.")
                 ),
                 new(
                     "Mail:Timeout",

@@ -16,6 +16,7 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
         {
             Mail = await store.ReadMailQueueAsync(cancellationToken),
             MailPause = await throttle.FindPauseAsync(cancellationToken),
+            MailingsWaitUntil = (await throttle.FindPaceAsync(cancellationToken))?.WaitsUntil,
         };
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Mail;
@@ -42,6 +43,15 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
                     MailFaultTexts.GetRemedy(pause.Fault)
                 ),
                 pause.Reply
+            );
+        }
+        else if (stored is { MailingsWaitUntil: not null, Mail: { Overdue: > 0, Retrying: 0, Failed: not > 0 } })
+        {
+            yield return Findings.Create(
+                StatusSubjects.Queues,
+                Warning,
+                Translatable("Mailings are waiting, so that urgent emails can use the rest of the daily limit."),
+                MailFaultTexts.GetRemedy(MailFault.DailyLimit)
             );
         }
         else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })

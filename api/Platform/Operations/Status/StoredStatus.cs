@@ -14,6 +14,9 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>Why the waiting emails are not being sent, or null.</summary>
     public MailPause? MailPause { get; init; }
 
+    /// <summary>When mailings continue, if they have used their share of the daily limit. Otherwise, null.</summary>
+    public DateTimeOffset? MailingsWaitUntil { get; init; }
+
     /// <summary>The number of erasures that keep failing.</summary>
     public int FailingErasures { get; init; }
 

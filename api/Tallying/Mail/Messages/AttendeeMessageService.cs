@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Mail;
 internal sealed class AttendeeMessageService(
     AttendeeMessageStore store,
     AudienceService audiences,
+    MailingForecaster forecaster,
     TicketLookup tickets,
     EventSites sites,
     MailServerProvider mailServer,
@@ -51,7 +52,7 @@ internal sealed class AttendeeMessageService(
         {
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
             await store.StopAsync(id, CancellationToken.None);
-            return message with { IsStopped = true };
+            return message with { IsStopped = true, EstimatedEnd = null };
         });
 
     public Task<AttendeeMessage> ResumeAttendeeMessageAsync(Caller caller, string slug, Guid id) =>
@@ -60,7 +61,7 @@ internal sealed class AttendeeMessageService(
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
             await EnsureCanSendAsync(access);
             await store.ResumeAsync(id, CancellationToken.None);
-            return message with { IsStopped = false };
+            return await AddEndAsync(message with { IsStopped = false }, CancellationToken.None);
         });
 
     public async Task<AttendeeMessage> GetAsync(
@@ -71,7 +72,9 @@ internal sealed class AttendeeMessageService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
-        return await store.FindAsync(slug, id, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
+        var message = await store.FindAsync(slug, id, cancellationToken)
+            ?? throw new ProblemException(Problem.NotFound);
+        return await AddEndAsync(message, cancellationToken);
     }
 
     public async Task<ListPage<AttendeeMessage>> ListAsync(
@@ -86,7 +89,7 @@ internal sealed class AttendeeMessageService(
             caller,
             (slug, query),
             page => PollLifetimes.GetLifetime(page.Items.Sum(message => message.Counts.Total), s_largeListLifetime),
-            cancel => store.ListAsync(slug, query, cancel),
+            async cancel => await AddEndsAsync(await store.ListAsync(slug, query, cancel), cancel),
             cancellationToken
         );
     }
@@ -103,6 +106,23 @@ internal sealed class AttendeeMessageService(
         await GetAsync(caller, slug, id, cancellationToken);
         await access.RecordReadAsync(TallyAudit.ListMessageFailures);
         return await store.ListFailuresAsync(id, query, cancellationToken);
+    }
+
+    private async Task<AttendeeMessage> AddEndAsync(AttendeeMessage message, CancellationToken cancellationToken) =>
+        (await AddEndsAsync(new([message], Total: 1), cancellationToken)).Items[0];
+
+    private async Task<ListPage<AttendeeMessage>> AddEndsAsync(
+        ListPage<AttendeeMessage> page,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!page.Items.Any(message => message is { IsStopped: false, Counts.Waiting: > 0 }))
+        {
+            return page;
+        }
+
+        var forecast = await forecaster.ReadAsync(cancellationToken);
+        return page.Select(message => message with { EstimatedEnd = forecast.EstimateMessageEnd(message.Id) });
     }
 
     private async Task<IReadOnlyList<Addressee>> PrepareAsync(CampaignAccess access, MessageAudience audience)

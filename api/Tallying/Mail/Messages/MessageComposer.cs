@@ -14,6 +14,6 @@ internal sealed class MessageComposer(EventMail eventMail, BundleReader bundles)
         var template = eventMail.GetTemplate(requested);
         var bundle = await bundles.ReadAsync(requested, context, cancellationToken);
         var mail = eventMail.CreateMessage($"{TallyingMailKinds.MessageIdPrefix}{Guid.NewGuid():N}", template, bundle);
-        return mail with { Mailing = $"messages/{template.Campaign}" };
+        return mail with { Mailing = TallyingMailings.OfMessages(template.Campaign) };
     }
 }

@@ -39,7 +39,7 @@ internal sealed class NoticeComposer(
             _ => await WriteMoveWithoutTicketsAsync(own, context.Rules, bundle, language, cancellationToken),
         };
         mail = await calendars.AttachChangesAsync(mail, change, language, cancellationToken);
-        return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
+        return mail with { Mailing = TallyingMailings.OfMessages(template.Campaign), ExpiresAt = requested.ExpiresAt };
     }
 
     private static string CreateId() => $"{TallyingMailKinds.MessageIdPrefix}{Guid.NewGuid():N}";

@@ -25,7 +25,7 @@ internal sealed class TicketMailComposer(
         var template = DefaultTicketMail.Translate(wording, language);
         var mail = ticketMail.Create($"{TallyingMailKinds.TicketIdPrefix}{Guid.NewGuid():N}", template, bundle) with
         {
-            Mailing = $"tickets/{template.Campaign}",
+            Mailing = TallyingMailings.OfTickets(template.Campaign),
         };
         var changed = bundle.Tickets.IntersectBy(requested.ListWithNewTimes(context.Rules), ticket =>
             ticket.Links.Certificate

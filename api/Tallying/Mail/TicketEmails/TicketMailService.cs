@@ -6,6 +6,7 @@ internal sealed class TicketMailService(
     TicketStore ticketStore,
     TicketMailStore mails,
     TicketMailCounter counter,
+    MailingForecaster forecaster,
     AttendanceStore attendees,
     TicketLookup lookup,
     Tickets tickets,
@@ -34,17 +35,27 @@ internal sealed class TicketMailService(
         var context = await GetContextAsync(slug);
         var sample = context.CreateLinks(Guid.Empty, caller.BaseUrl);
         var template = await mails.FindTemplateAsync(slug, cancellationToken);
+        var counts = await counter.CountAsync(slug, context.Rules, cancellationToken, skipPastSessions);
+        var forecast = counts.Queued > 0 ? await forecaster.ReadAsync(cancellationToken) : null;
         return new(
             context.Campaign.Name,
             mailServer.Current.Host is not null,
             !mailServer.Current.Enabled,
             template?.Subject,
             template?.Text,
-            await counter.CountAsync(slug, context.Rules, cancellationToken, skipPastSessions),
+            counts,
             template?.Language,
             sample.Page,
-            sample.Pdf
+            sample.Pdf,
+            forecast?.EstimateTicketsEnd(slug)
         );
+    }
+
+    /// <summary>Returns the forecast for a mailing that has not been started yet.</summary>
+    public async Task<MailingForecast> GetForecastAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        return await forecaster.ReadAsync(cancellationToken);
     }
 
     /// <summary>Returns whether the event is a series that is too large for a page to poll all of its emails.</summary>

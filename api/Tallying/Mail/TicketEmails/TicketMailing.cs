@@ -7,6 +7,10 @@ namespace Actors.Api.Tallying.Mail;
 /// <param name="Language">The saved language, or null for the installation's language.</param>
 /// <param name="SampleUrl">The page of a sample ticket, which no scanner accepts. It requires no token.</param>
 /// <param name="SamplePdfUrl">The PDF of the sample ticket.</param>
+/// <param name="EstimatedEnd">
+/// When the queued emails will have been sent, given the limits of the mail account and the other mailings. Null if none
+/// is queued, or if sending is paused.
+/// </param>
 public sealed record TicketMailing(
     string CampaignName,
     bool HasMailServer,
@@ -16,5 +20,6 @@ public sealed record TicketMailing(
     TicketMailCounts Counts,
     string? Language = null,
     string? SampleUrl = null,
-    string? SamplePdfUrl = null
+    string? SamplePdfUrl = null,
+    DateTimeOffset? EstimatedEnd = null
 );

@@ -16,7 +16,7 @@ internal sealed class TicketMailStatusCheck(TicketMailStore store)
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
-        if (GetQueue(stored).Overdue > 0 && stored.MailPause is null)
+        if (GetQueue(stored).Overdue > 0 && stored is { MailPause: null, MailingsWaitUntil: null })
         {
             yield return Findings.Create(
                 StatusSubjects.Queues,

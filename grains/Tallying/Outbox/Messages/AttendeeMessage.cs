@@ -14,6 +14,9 @@ public sealed record AttendeeMessage(
 {
     /// <summary>The change that the message announces, or null if staff wrote all of it.</summary>
     public ScheduleNoticeKind? Notice { get; init; }
+
+    /// <summary>When its waiting emails will have been sent. Null if there are none, or if sending is paused.</summary>
+    public DateTimeOffset? EstimatedEnd { get; init; }
 }
 
 /// <summary>The number of a message's addresses, by the status of their email.</summary>
