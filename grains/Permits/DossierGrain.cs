@@ -309,7 +309,7 @@ internal sealed partial class DossierGrain(
         var isChanged = !ReferenceEquals(before, _dossier);
         await SyncCertificateAsync();
 
-        // Free the memory now. The alerts job evaluates every dossier, and few of the grains are needed afterwards.
+        // Free the memory now. The alerts job can change many dossiers, and few of the grains are needed afterwards.
         DeactivateOnIdle();
         return isChanged;
     }

@@ -43,6 +43,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<InstructorMails>())
             .AddSingleton<IMailReviewer>(provider => provider.GetRequiredService<HolderMails>())
             .AddSingleton<InstructorMails>()
+            .AddSingleton<AlertSweep>()
             .AddSingleton<PermitJobs>()
             .AddPermitStaffMails()
             .AddSingleton<ReportJobs>()
@@ -58,13 +59,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<AlertRules>()
             .AddSingleton<DossierDecisions>()
             .AddSingleton<DossierPersistence>()
-            .AddSingleton(provider => new PermitBatchWriter(
-                provider.GetRequiredService<IGrainFactory>(),
-                provider.GetRequiredService<DossierPersistence>(),
-                provider.GetRequiredService<DossierDecisions>(),
-                provider.GetRequiredService<WithheldRecords>(),
-                provider.GetRequiredService<BulkWriteSize>()
-            ))
+            .AddSingleton<PermitBatchWriter>()
             .AddSingleton<MailTemplates>()
             .AddSingleton<PermitMailer>()
             .AddSingleton<HolderMails>()

@@ -4,12 +4,12 @@ namespace Actors.Permits;
 /// Determines which alerts apply to a dossier. The rules come from work-in-france and depend only on the
 /// dossier and the current time.
 /// </summary>
-internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> options)
+public sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> options)
 {
     private readonly PermitOptions _options = options.Value;
 
     /// <summary>Returns the alerts that apply to a dossier now, and when the dossier will become overdue.</summary>
-    public AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
+    internal AlertEvaluation Evaluate(Dossier dossier, DateTimeOffset now) =>
         dossier.State switch
         {
             _ when dossier.IsDetached => new([], NextDeadline: null),

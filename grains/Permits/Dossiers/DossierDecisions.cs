@@ -4,10 +4,10 @@ namespace Actors.Permits;
 /// Decides what a command makes of a dossier, for <see cref="DossierGrain"/> and <see cref="PermitBatchWriter"/>. It
 /// stores nothing, and returns the same instance if nothing changes.
 /// </summary>
-internal sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, TimeProvider time)
+public sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, TimeProvider time)
 {
     /// <param name="old">The stored permit, or null. For a transfer, its former holder must have ended.</param>
-    public StoredDossier Enter(string key, StoredDossier? old, EnterPermit command)
+    internal StoredDossier Enter(string key, StoredDossier? old, EnterPermit command)
     {
         var now = time.GetUtcNow();
         var terms = (old?.Record.ListTerms() ?? []).Apply(command);
@@ -17,7 +17,7 @@ internal sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, 
         return ApplyAlertRules(entered with { Baseline = baseline });
     }
 
-    public (StoredDossier Next, RenewalOutcome Outcome) Renew(
+    internal (StoredDossier Next, RenewalOutcome Outcome) Renew(
         StoredDossier old,
         PermitTerm term,
         Guid? importId,
@@ -37,7 +37,7 @@ internal sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, 
     }
 
     /// <summary>Returns the permit as it was before its last import, or null if that import created it.</summary>
-    public StoredDossier? UndoLastImport(StoredDossier stored)
+    internal StoredDossier? UndoLastImport(StoredDossier stored)
     {
         var last = stored.Imports[^1];
         if (last.Replaced is null)
@@ -59,11 +59,11 @@ internal sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, 
         return ApplyAlertRules(StoredDossier.From(basis, ManualPermits.Complete(values, basis, now), now));
     }
 
-    public StoredDossier ReplaceTerms(StoredDossier old, ImmutableArray<PermitTerm> terms) =>
+    internal StoredDossier ReplaceTerms(StoredDossier old, ImmutableArray<PermitTerm> terms) =>
         ApplyAlertRules(StoredDossier.From(old, old.Record.WithTerms(terms), time.GetUtcNow()));
 
     /// <summary>Applies the alert rules at the current time.</summary>
-    public StoredDossier ApplyAlertRules(StoredDossier stored)
+    internal StoredDossier ApplyAlertRules(StoredDossier stored)
     {
         var now = time.GetUtcNow();
         var findings = rules.Evaluate(stored.Record, now);

@@ -8,7 +8,7 @@ namespace Actors.Permits;
 /// expired ones from returning.
 /// </summary>
 /// <remarks>Grains that are called together share their queries.</remarks>
-internal sealed class DossierPersistence(
+public sealed class DossierPersistence(
     DossierStore dossiers,
     PermitStore permits,
     ErasureStore erasures,
@@ -37,11 +37,11 @@ internal sealed class DossierPersistence(
         _lookupDeletions.Dispose();
     }
 
-    public async Task<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken) =>
+    internal async Task<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken) =>
         (await _reads.AddAsync(key).WaitAsync(cancellationToken)).Decode();
 
     /// <summary>Decides whether a dossier that is not stored may be created.</summary>
-    public async Task<SaveDossierStatus> GetCreateStatusAsync(string key, Dossier incoming)
+    internal async Task<SaveDossierStatus> GetCreateStatusAsync(string key, Dossier incoming)
     {
         var former = await _formerUses.AddAsync(key);
         if (former.IsErased)
@@ -75,14 +75,14 @@ internal sealed class DossierPersistence(
     }
 
     /// <summary>Writes a dossier with its history and webhook events. Returns false on a version conflict.</summary>
-    public async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next, string? reason)
+    internal async Task<bool> TryWriteAsync(StoredDossier? old, StoredDossier next, string? reason)
     {
         var (history, events) = Describe(old, next, reason);
         return await dossiers.WriteAsync(next, CancellationToken.None, events, IsTransfer(old, next), history);
     }
 
     /// <summary>Returns dossiers by key, and null for an unused key. A key that was used before is left out.</summary>
-    public async Task<Dictionary<string, StoredDossier?>> ReadManyAsync(IEnumerable<string> keys)
+    internal async Task<Dictionary<string, StoredDossier?>> ReadManyAsync(IEnumerable<string> keys)
     {
         var distinct = keys.Distinct(StringComparer.Ordinal).ToList();
         var parts = await dossiers.ReadPartsAsync(distinct, CancellationToken.None);
@@ -106,7 +106,7 @@ internal sealed class DossierPersistence(
 
     /// <summary>Writes and deletes dossiers together, and returns the keys that had a version conflict.</summary>
     /// <param name="changes">Without a next version, a dossier is deleted as a mistake.</param>
-    public async Task<HashSet<string>> StoreManyAsync(List<(StoredDossier? Old, StoredDossier? Next)> changes)
+    internal async Task<HashSet<string>> StoreManyAsync(List<(StoredDossier? Old, StoredDossier? Next)> changes)
     {
         var writes = new List<DossierWrite>();
         var deletions = new List<DossierDeletion>();
@@ -138,7 +138,7 @@ internal sealed class DossierPersistence(
     }
 
     /// <summary>Deletes the log of the validity checks of a dossier's permit.</summary>
-    public async Task DeleteLookupsAsync(StoredDossier old)
+    internal async Task DeleteLookupsAsync(StoredDossier old)
     {
         if (old.Record.Number is { } number)
         {
@@ -147,7 +147,7 @@ internal sealed class DossierPersistence(
     }
 
     /// <summary>Deletes a dossier unless its version has changed.</summary>
-    public async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind)
+    internal async Task DeleteAsync(string key, StoredDossier old, DossierRemovalKind kind)
     {
         var removal = new DossierRemoval(kind, time.GetUtcNow());
         var events = PermitWebhookEvents.FromRemoval(old, removal);

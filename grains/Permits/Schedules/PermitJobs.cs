@@ -9,7 +9,7 @@ public sealed class PermitJobs(
     PermitReminders reminders,
     InstructorMails instructorMails,
     DossierSynchronizer synchronizer,
-    DossierStore dossiers,
+    AlertSweep alertSweep,
     AlertStore alerts,
     PermitStore permits,
     IGrainFactory grains,
@@ -165,12 +165,7 @@ public sealed class PermitJobs(
     private async Task<long> EvaluateAlertsAsync(CancellationToken cancellationToken)
     {
         await synchronizer.SyncAsync(cancellationToken);
-        return await KeysetPaging.FanOutAsync(
-            dossiers.ReadKeyPagesAsync(cancellationToken),
-            FanOut.DefaultLimit,
-            key => grains.GetDossierGrain(key).EvaluateAlertsAsync(),
-            cancellationToken
-        );
+        return await alertSweep.RunAsync(cancellationToken);
     }
 
     private async Task<JobResult> MailAlertsAsync(CancellationToken cancellationToken)

@@ -87,6 +87,20 @@ public sealed class PermitBatchWriterTests
         Assert.Equal(SaveDossierStatus.NumberTaken, statuses[1]);
     }
 
+    [Fact]
+    public async Task AlertSweep_NoPermitHasAnAlertToChange_CallsNoGrain()
+    {
+        await using var cluster = await StartAsync();
+        await EnterAsync(cluster.Services.GetRequiredService<PermitBatchWriter>(), Guid.NewGuid());
+
+        var changed = await cluster
+            .Services.GetRequiredService<AlertSweep>()
+            .RunAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(0, changed);
+        Assert.Empty(_calls.Targets);
+    }
+
     private static Task<List<SaveDossierStatus?>> EnterAsync(PermitBatchWriter writer, Guid import) =>
         writer.EnterAsync(
             s_keys.Select(key => (key, new EnterPermit(s_entry, ImportId: import, ImportSize: s_keys.Length)))

@@ -9,29 +9,14 @@ namespace Actors.Permits;
 /// Every method is idempotent. Pass the permits in the order of their keys: a transaction then changes neighbouring
 /// pages of each index, instead of most of them.
 /// </remarks>
-public sealed class PermitBatchWriter
+public sealed class PermitBatchWriter(
+    IGrainFactory grains,
+    DossierPersistence persistence,
+    DossierDecisions rules,
+    WithheldRecords withheld,
+    BulkWriteSize writeSize
+)
 {
-    private readonly IGrainFactory _grains;
-    private readonly DossierPersistence _persistence;
-    private readonly DossierDecisions _decisions;
-    private readonly WithheldRecords _withheld;
-    private readonly BulkWriteSize _size;
-
-    internal PermitBatchWriter(
-        IGrainFactory grains,
-        DossierPersistence persistence,
-        DossierDecisions decisions,
-        WithheldRecords withheld,
-        BulkWriteSize size
-    )
-    {
-        _grains = grains;
-        _persistence = persistence;
-        _decisions = decisions;
-        _withheld = withheld;
-        _size = size;
-    }
-
     /// <summary>Does what <see cref="IDossierGrain.EnterAsync"/> does for the commands of an import.</summary>
     /// <returns>The status of each permit, or null if its data keeps it from being stored.</returns>
     public Task<List<SaveDossierStatus?>> EnterAsync(IEnumerable<(string Key, EnterPermit Command)> permits) =>
@@ -88,7 +73,7 @@ public sealed class PermitBatchWriter
     internal async Task<List<string>> TryUndoImportAsync(IEnumerable<string> keys, Guid importId)
     {
         var remaining = new List<string>();
-        foreach (var batch in keys.Chunk(_size.ConcurrentCalls))
+        foreach (var batch in keys.Chunk(writeSize.ConcurrentCalls))
         {
             var stored = await TryStoreAsync<bool>(batch, (_, old) => new(Undo(old), Result: true));
             remaining.AddRange(batch.Where((_, index) => stored[index] is null));
@@ -97,7 +82,7 @@ public sealed class PermitBatchWriter
         return remaining;
 
         StoredDossier? Undo(StoredDossier? old) =>
-            old?.CanUndo(importId) is true ? _decisions.UndoLastImport(old) : old?.WithoutConfirmation(importId);
+            old?.CanUndo(importId) is true ? rules.UndoLastImport(old) : old?.WithoutConfirmation(importId);
     }
 
     private static Change<bool> CreateChange(
@@ -146,12 +131,12 @@ public sealed class PermitBatchWriter
         }
 
         var status = old is null ? SaveDossierStatus.Saved : DossierUpdateRules.GetStatus(old, command);
-        return new(status is SaveDossierStatus.Saved ? _decisions.Enter(key, old, command) : old, status);
+        return new(status is SaveDossierStatus.Saved ? rules.Enter(key, old, command) : old, status);
     }
 
     private Decision<RenewalOutcome> DecideRenewal(StoredDossier old, PermitTerm term, Guid importId, int importSize)
     {
-        var (next, outcome) = _decisions.Renew(old, term, importId, importSize);
+        var (next, outcome) = rules.Renew(old, term, importId, importSize);
         return new(next, outcome);
     }
 
@@ -167,7 +152,7 @@ public sealed class PermitBatchWriter
                 (change, index) =>
                     stored[index] is { } decision
                         ? Task.FromResult(decision.Result)
-                        : change.Call(_grains.GetDossierGrain(change.Key))
+                        : change.Call(grains.GetDossierGrain(change.Key))
             );
             results.AddRange(await Task.WhenAll(calls));
         }
@@ -178,7 +163,7 @@ public sealed class PermitBatchWriter
     /// <summary>Each batch is sized when it starts, so that the work gives way to doors that begin to scan.</summary>
     private List<T> TakeBatch<T>(IEnumerator<T> items)
     {
-        var size = _size.ConcurrentCalls;
+        var size = writeSize.ConcurrentCalls;
         var batch = new List<T>();
         while (batch.Count < size && items.MoveNext())
         {
@@ -211,7 +196,7 @@ public sealed class PermitBatchWriter
         Func<int, StoredDossier?, Decision<TResult>?> decide
     )
     {
-        var undecided = await _persistence.ReadManyAsync(keys);
+        var undecided = await persistence.ReadManyAsync(keys);
         var decisions = new Decision<TResult>?[keys.Length];
         var changes = new List<(StoredDossier? Old, StoredDossier? Next)>();
         foreach (var (index, key) in keys.Index())
@@ -220,7 +205,7 @@ public sealed class PermitBatchWriter
             if (
                 !undecided.Remove(key, out var old)
                 || !ManualPermits.IsKey(key)
-                || _withheld.Contains(DossierErasureKinds.Dossier, key)
+                || withheld.Contains(DossierErasureKinds.Dossier, key)
                 || decide(index, old) is not { } decision
                 || AffectsCertificate(old, decision.Next)
             )
@@ -235,7 +220,7 @@ public sealed class PermitBatchWriter
             }
         }
 
-        var conflicts = await _persistence.StoreManyAsync(changes);
+        var conflicts = await persistence.StoreManyAsync(changes);
         return [.. decisions.Select((decision, index) => conflicts.Contains(keys[index]) ? null : decision)];
     }
 
