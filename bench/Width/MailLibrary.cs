@@ -1,4 +1,5 @@
 using Actors.Bench.SignUps;
+using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
