@@ -118,11 +118,15 @@ public sealed class MemberDirectory(Tables tables, QuotaStore quotas, TimeProvid
         CancellationToken cancellationToken
     )
     {
-        string[] numbers =
-        [
-            .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
-        ];
-        var succession = MemberSuccession.Plan(members, await FindByNumberAsync(numbers, cancellationToken));
+        // Lookups and statements take a batch each, because the JSON of a whole list would not fit into a small heap.
+        var numbers = members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]);
+        var known = new HashSet<PrintOwner>();
+        foreach (var batch in numbers.OfType<string>().Chunk(BulkWriteSize.Large))
+        {
+            known.UnionWith(await FindByNumberAsync(batch, cancellationToken));
+        }
+
+        var succession = MemberSuccession.Plan(members, [.. known]);
         var rows = members.Select(
             (member, index) =>
                 new
@@ -134,36 +138,38 @@ public sealed class MemberDirectory(Tables tables, QuotaStore quotas, TimeProvid
                     SearchKey = GetSearchKey(member),
                 }
         );
+        var now = time.GetUtcNow();
+        var batches = rows.Chunk(BulkWriteSize.Large)
+            .Select(batch => new { rows = ColumnTypes.ToJson(batch), now })
+            .ToList();
         var items = tables.JsonRowsSql(
             "@rows",
             "id bigint, surname text, union_number text, student_number text, search_key text"
         );
-        var replacedRows = tables.JsonRowsSql("@replaced", "id bigint");
+        var deleteReplaced = new SqlStatement(
+            $"DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.JsonRowsSql("@replaced", "id bigint")})",
+            new { replaced = JsonSerializer.Serialize(succession.Replaced.Select(id => new { id })) }
+        );
+        var deleteHoldersSql = $"""
+            DELETE FROM print_member WHERE union_number IN (SELECT union_number FROM {items})
+              OR student_number IN (SELECT student_number FROM {items})
+            """;
 
         // A member who was deleted since the query above comes back under a new ID.
         const string needsNewIdSql = "(id IS NULL OR id IN (SELECT id FROM print_deleted_member))";
-        var replace = new SqlStatement(
-            $"""
-            DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
-              OR union_number IN (SELECT union_number FROM {items})
-              OR student_number IN (SELECT student_number FROM {items});
+        var insertSql = $"""
             INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
             SELECT id, surname, union_number, student_number, search_key, @now FROM {items} WHERE NOT {needsNewIdSql};
             INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
             SELECT surname, union_number, student_number, search_key, @now FROM {items} WHERE {needsNewIdSql}
-            """,
-            new
-            {
-                replaced = JsonSerializer.Serialize(succession.Replaced.Select(id => new { id })),
-                rows = ColumnTypes.ToJson(rows),
-                now = time.GetUtcNow(),
-            }
-        );
+            """;
         await tables.WriteAsync(
             [
                 tables.Lock(AdvisoryLock.PrintMembers),
                 MemberJournal.Close(tables, succession.Replaced),
-                replace,
+                deleteReplaced,
+                .. batches.Select(batch => new SqlStatement(deleteHoldersSql, batch)),
+                .. batches.Select(batch => new SqlStatement(insertSql, batch)),
                 quotas.HandOver(succession.Handovers, zone),
             ],
             cancellationToken
