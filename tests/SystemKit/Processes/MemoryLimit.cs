@@ -1,10 +1,10 @@
-namespace Actors.Bench.Support;
+namespace Actors.SystemKit;
 
 /// <summary>
 /// Limits the memory of a child process with a control group, as a container does. Without root or the memory
 /// controller of cgroup v1, it limits only the heap, to the share that Actors would use in such a container.
 /// </summary>
-internal sealed class MemoryLimit : IDisposable
+public sealed class MemoryLimit : IDisposable
 {
     private const string ControllerFolder = "/sys/fs/cgroup/memory";
     private const string ControllerField = ":memory:";
