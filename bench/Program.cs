@@ -59,15 +59,6 @@ Scenario[] scenarios =
             + "number of past tickets, default 50000; words that select reads)",
         SessionHistory.RunAsync
     ),
-    new("old-records", "CPU time of the other modules' lists, with and without 100,000 old records each", _ =>
-        OldRecords.RunAsync()
-    ),
-    new(
-        "reports",
-        "time to report a year, a month and ten years; exits with 1 if a figure is wrong (argument: number of facts, "
-            + "default 1000000)",
-        YearReport.RunAsync
-    ),
     new(
         "upgrades",
         "time and memory of the first start on each release's data (arguments: tickets, formats)",
@@ -153,9 +144,6 @@ Scenario[] scenarios =
             + "connected pages",
         _ => Revocation.RunAsync()
     ),
-    new("print-uploads", "file registrations per second, with and without a 189 KB upload", _ =>
-        PrintUploads.RunAsync()
-    ),
     new(
         "print-terminals",
         "latency from POST /qr to the terminal with 1, 100 and 1,000 terminals; memory per idle terminal; "
@@ -175,16 +163,16 @@ Scenario[] scenarios =
         PdfCorpus.RunAsync
     ),
     new(
-        "meetings",
-        "is-running for 1,000 meetings and the calls made to BigBlueButton meanwhile; creating and joining "
-            + "compared with BigBlueButton's own time",
-        _ => MeetingCalls.RunAsync()
-    ),
-    new(
         "meeting-moves",
         "time from a BigBlueButton server failure until both participants have rejoined on another with their "
             + "existing links",
         _ => MeetingFailover.RunAsync()
+    ),
+    new(
+        "push-faults",
+        "a notification to 100,000 users with a kill of the API process and an outage of the push service; latency "
+            + "of messages to one user meanwhile; exits with 1 if a push is lost (argument: number of users)",
+        PushFaults.RunAsync
     ),
     new(
         "push-deliveries",
@@ -197,12 +185,6 @@ Scenario[] scenarios =
         "CPU time per push of the Web Push library alone, as push-deliveries starts it (arguments: number of "
             + "pushes; URL of a push service)",
         PushLibrary.RunAsync
-    ),
-    new(
-        "permits",
-        "100,000 dossiers over HTTP: import, alert evaluation, monthly report, permit checks per second "
-            + "(argument: number of dossiers)",
-        PermitOffice.RunAsync
     ),
     new(
         "permit-delays",
