@@ -82,7 +82,9 @@ internal sealed class WithdrawalSample(IServiceProvider services)
         var access = new JsonStateSerializer().Deserialize<ShopAccess>(BinaryData.FromString("""{"Token":"t"}"""));
         await WriteStateAsync("shop", $"campaign:{Campaign}", new ShopState { Access = access });
         await WriteStateAsync("meeting", $"meeting:{Meeting}", CreateMeeting(s_meeting, CreateLink(1), CreateLink(2)));
-        await services.GetRequiredService<MeetingList>().SaveAsync(Meeting, s_meeting, TimeZoneInfo.Utc, Cancellation);
+        await services
+            .GetRequiredService<Tables>()
+            .WriteAsync([MeetingList.Save(Meeting, s_meeting, TimeZoneInfo.Utc)], Cancellation);
         await WriteStateAsync("user", "user:ada", new UserState { Devices = [CreateDevice("a"), CreateDevice("b")] });
         await WriteStateAsync("terminal", "terminal:hall", TerminalState.Empty);
         await WriteStateAsync("print-file", "print-file:PIN", new PrintFileState { File = CreateFile() });
