@@ -45,6 +45,15 @@ public static class ColumnTypes
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
     public static string ToJson<T>(T value) => JsonSerializer.Serialize(value, s_json);
 
+    /// <summary>Does the same as <see cref="ToJson{T}(T)"/> for a list that can have megabytes.</summary>
+    /// <remarks>Serializing to a string rents buffers of that size, which the shared pool keeps on the heap.</remarks>
+    public static string ToLargeJson<T>(IEnumerable<T> items)
+    {
+        using var json = new MemoryStream();
+        JsonSerializer.Serialize(json, items, s_json);
+        return Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length);
+    }
+
     /// <summary>Deserializes a column that was written with <see cref="ToJson{T}(T)"/>.</summary>
     public static T FromJson<T>(string json) => JsonSerializer.Deserialize<T>(json, s_json)!;
 

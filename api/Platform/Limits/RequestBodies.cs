@@ -17,6 +17,9 @@ public static class RequestBodies
     /// <summary>The error message for a body whose connection or HTTP/2 stream was reset by the client.</summary>
     public const string ConnectionResetMessage = "The connection broke before the request body was complete.";
 
+    /// <summary>A longer body is not left in Kestrel's pinned buffers, from which a parser would copy it.</summary>
+    private const int MaxPooledBytes = 1 << 20;
+
     public static readonly LocalizableText WrongCharsetMessage = Translatable(
         "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type."
     );
@@ -67,6 +70,11 @@ public static class RequestBodies
 
         http.HoldBodyBytes(http.Request.ContentLength ?? 0);
         var reader = http.Request.BodyReader;
+        if (http.Request.ContentLength is { } length && length > MaxPooledBytes)
+        {
+            return use(new ReadOnlySequence<byte>(await CopyBodyAsync(http, reader, (int)length)));
+        }
+
         ReadResult result;
         try
         {
@@ -197,17 +205,7 @@ public static class RequestBodies
             reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
         }
 
-        using var timeout = new CancellationTokenSource(
-            BodyTimeouts.GetTimeout(http.Request.ContentLength),
-            http.RequestServices.GetRequiredService<TimeProvider>()
-        );
-
-        // Time out with CancelPendingRead. Cancelling ReadAsync with a token would end only this wait, and leave
-        // Kestrel's underlying read running. If the client disconnects, the read ends without a token.
-        await using var registration = timeout.Token.UnsafeRegister(
-            static pending => ((PipeReader)pending!).CancelPendingRead(),
-            reader
-        );
+        await using var timeout = StartTimeout(http, reader);
         while (true)
         {
             result = await reader.ReadAsync();
@@ -220,6 +218,50 @@ public static class RequestBodies
             reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
         }
     }
+
+    private static async Task<ReadOnlyMemory<byte>> CopyBodyAsync(HttpContext http, PipeReader reader, int length)
+    {
+        var body = GC.AllocateUninitializedArray<byte>(length);
+        var received = 0;
+        await using var timeout = StartTimeout(http, reader);
+        try
+        {
+            while (true)
+            {
+                var result = await reader.ReadAsync();
+                result.Buffer.CopyTo(body.AsSpan(received));
+                received += (int)result.Buffer.Length;
+                reader.AdvanceTo(result.Buffer.End);
+                if (result.IsCanceled)
+                {
+                    throw new ProblemException(Problem.RequestTimeout);
+                }
+
+                if (result.IsCompleted)
+                {
+                    return body.AsMemory(0, received);
+                }
+            }
+        }
+        catch (IOException exception) when (exception is not BadHttpRequestException)
+        {
+            throw new BadHttpRequestException(ConnectionResetMessage, exception);
+        }
+    }
+
+    /// <remarks>
+    /// Cancelling ReadAsync with a token would end only that wait, and leave Kestrel's underlying read running. If the
+    /// client disconnects, the read ends without a token.
+    /// </remarks>
+    private static ITimer StartTimeout(HttpContext http, PipeReader reader) =>
+        http
+            .RequestServices.GetRequiredService<TimeProvider>()
+            .CreateTimer(
+                static pending => ((PipeReader)pending!).CancelPendingRead(),
+                reader,
+                BodyTimeouts.GetTimeout(http.Request.ContentLength),
+                Timeout.InfiniteTimeSpan
+            );
 
     /// <summary>
     /// Counts the body against the <see cref="BodyBudget"/>. If the budget is exceeded, discards the buffered bytes and

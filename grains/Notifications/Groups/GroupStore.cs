@@ -27,7 +27,7 @@ internal sealed class GroupStore(Tables tables)
             new
             {
                 group,
-                users = JsonSerializer.Serialize(users),
+                users = ColumnTypes.ToLargeJson(users),
                 at,
             },
             cancellationToken
@@ -44,7 +44,7 @@ internal sealed class GroupStore(Tables tables)
             new
             {
                 group,
-                users = JsonSerializer.Serialize(users),
+                users = ColumnTypes.ToLargeJson(users),
                 at,
             },
             cancellationToken
@@ -57,7 +57,7 @@ internal sealed class GroupStore(Tables tables)
     ) =>
         tables.WriteAsync(
             $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValuesSql("@users")}",
-            new { group, users = JsonSerializer.Serialize(users) },
+            new { group, users = ColumnTypes.ToLargeJson(users) },
             cancellationToken
         );
 
