@@ -2,6 +2,7 @@
 -- Owner: infrastructure/Storage
 CREATE TABLE OrleansQuery (QueryKey TEXT PRIMARY KEY, QueryText TEXT NOT NULL);
 
+-- It has a rowid, so that a state of up to 4 kB stays in one page. See https://sqlite.org/withoutrowid.html.
 -- Owner: infrastructure/Storage
 CREATE TABLE grain_state (
   service    TEXT    NOT NULL,
@@ -12,7 +13,7 @@ CREATE TABLE grain_state (
   payload    TEXT    NOT NULL,
   version    INTEGER NOT NULL,
   PRIMARY KEY (service, grain_type, key_0, key_1, key)
-) WITHOUT ROWID;
+);
 
 INSERT INTO OrleansQuery VALUES
 ('ReadFromStorageKey',
