@@ -32,6 +32,9 @@ internal sealed partial class CertificateGrain(
     /// <summary>The certificate's row, and the check-in state in its newest log row.</summary>
     private StoredCertificate _state = null!;
 
+    /// <summary>Whether the activation has just read the state, and has not yet served the call that caused it.</summary>
+    private bool _isJustLoaded;
+
     private readonly PassageCache _passages = decider.CreatePassageCache();
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
@@ -43,11 +46,13 @@ internal sealed partial class CertificateGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         await ReloadAsync();
+        _isJustLoaded = _state.Content is not null;
         activations.Track(GrainContext);
     }
 
     public async Task<ScanResponse?> ScanAsync(Scan scan)
     {
+        _isJustLoaded = false;
         var rules = await entryRules.GetAsync(scan.Campaign);
         if (rules.IsClosed)
         {
@@ -125,6 +130,8 @@ internal sealed partial class CertificateGrain(
     /// <remarks>This call interleaves with writes, so it must not change the state.</remarks>
     public async Task<CertificateInfo?> GetAsync()
     {
+        _isJustLoaded = false;
+
         // Certificates are inserted in bulk, and those of a closed campaign are erased in bulk, without their grains.
         if (_state.Content is not { } certificate || await IsClosedAsync(certificate.Campaign))
         {
@@ -153,9 +160,10 @@ internal sealed partial class CertificateGrain(
         // An import changes thousands of certificates, and has just read each one. It need not be read a third time.
         if (edit.Expected is not { } expected || _state.Content?.HasContent(expected) is not true)
         {
-            await ReloadAsync();
+            await ReloadUnlessJustLoadedAsync();
         }
 
+        _isJustLoaded = false;
         return FindIn(campaign) is { } current
             ? await EditAsync(current, CertificateEdits.AsChange(edit, current))
             : CertificateEdits.Reject(SaveCertificateStatus.OtherCampaign);
@@ -237,7 +245,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former)
     {
-        await ReloadAsync();
+        await ReloadUnlessJustLoadedAsync();
         if (_state.Content is not { Revoked: false, Erased: false } current || await IsClosedAsync(current.Campaign))
         {
             return SaveCertificateStatus.Revoked;
@@ -262,7 +270,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None)
     {
-        await ReloadAsync();
+        await ReloadUnlessJustLoadedAsync();
         if (FindIn(campaign) is not { } current)
         {
             return RevokeStatus.Unknown;
@@ -281,7 +289,10 @@ internal sealed partial class CertificateGrain(
         else
         {
             await StoreAsync(CertificateEdits.Revoke(current));
-            LogRevoked(new MaskedUuid(Id));
+
+            // The audit log has one event for a whole bulk action.
+            var level = ActorContext.Current.Via is ParentOperation.BulkAction ? LogLevel.Debug : LogLevel.Information;
+            LogRevoked(level, new MaskedUuid(Id));
         }
 
         await StopDuplicateActivationsAsync(campaign, isRevocation: true);
@@ -313,7 +324,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<bool> DeleteAsync(string campaign, bool onlyIfUntouched)
     {
-        await ReloadAsync();
+        await ReloadUnlessJustLoadedAsync();
         if (FindIn(campaign) is not { } current)
         {
             return false;
@@ -335,7 +346,22 @@ internal sealed partial class CertificateGrain(
         return true;
     }
 
-    private async Task ReloadAsync() => _state = await store.FindAsync(Id);
+    private async Task ReloadAsync()
+    {
+        _isJustLoaded = false;
+        _state = await store.FindAsync(Id);
+    }
+
+    /// <summary>A bulk change activates nearly every grain that it calls, and would read each row twice.</summary>
+    private async Task ReloadUnlessJustLoadedAsync()
+    {
+        if (!_isJustLoaded)
+        {
+            await ReloadAsync();
+        }
+
+        _isJustLoaded = false;
+    }
 
     /// <summary>Returns the certificate, or null if it does not exist in this campaign.</summary>
     private CertificateInfo? FindIn(string campaign) => _state.Content?.Campaign == campaign ? _state.Content : null;
@@ -532,10 +558,11 @@ internal sealed partial class CertificateGrain(
                 return;
             }
 
+            // IDs in the order of time keep the rows of a bulk change on few pages of their index.
             var row = new TallyRow(
                 Id,
                 _state.LastSequenceNumber + 1,
-                Scan.CreateForStaff(Guid.NewGuid(), campaign, TallyEventType.Revoked, GetNow()),
+                Scan.CreateForStaff(Guid.CreateVersion7(), campaign, TallyEventType.Revoked, GetNow()),
                 ScanDecisions.None,
                 _state.State with
                 {
@@ -563,8 +590,8 @@ internal sealed partial class CertificateGrain(
 
     private async ValueTask<bool> IsClosedAsync(string campaign) => (await entryRules.GetAsync(campaign)).IsClosed;
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]
-    private partial void LogRevoked(MaskedUuid certificate);
+    [LoggerMessage(Message = "Certificate {Certificate} was revoked.")]
+    private partial void LogRevoked(LogLevel level, MaskedUuid certificate);
 
     [LoggerMessage(
         Level = LogLevel.Debug,

@@ -9,7 +9,7 @@ namespace Actors.Tallying.Ticketing;
 /// because that could deadlock.
 /// </para>
 /// </remarks>
-public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
+public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, BulkWriteSize writeSize)
 {
     /// <summary>Bounds the size of a grain call. Ordinary rows reach <see cref="BulkWriteSize.Large"/> first.</summary>
     public const int MaxTextLengthPerCall = 4_000_000;
@@ -84,7 +84,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore)
         await FanOut.ForEachByKeyAsync(
             remaining.ToAsyncEnumerable(),
             index => tickets[index].Id,
-            FanOut.DefaultLimit,
+            writeSize.ConcurrentCalls,
             async index => outcomes[index] = await IssueAsync(campaign, tickets[index]),
             cancellationToken
         );

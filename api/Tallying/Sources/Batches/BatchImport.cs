@@ -29,14 +29,19 @@ internal sealed class BatchImport(
 
     public bool HasSavedGuessableBarcodes { get; private set; }
 
-    /// <summary>The number of rows that are known to be saved. After a failure, others may be saved too.</summary>
-    public int SavedRowCount => _savedRows.Count;
+    /// <summary>Saves all rows. Rows that specify a UUID can be sent again without creating duplicates.</summary>
+    /// <exception cref="BulkWriteInterruptedException">An outage has stopped the batch.</exception>
+    public Task<BatchReport> RunAsync(
+        BulkWriteSize writeSize,
+        IAsyncEnumerable<BatchRow> rows,
+        CancellationToken cancellationToken
+    ) => BulkWrite.RunAsync(writeSize, MaxRows, progress: null, bulk => SaveAsync(bulk, rows, cancellationToken));
 
-    /// <summary>
-    /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
-    /// duplicates.
-    /// </summary>
-    public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
+    private async Task<BatchReport> SaveAsync(
+        BulkWrite bulk,
+        IAsyncEnumerable<BatchRow> rows,
+        CancellationToken cancellationToken
+    )
     {
         var pendingLength = 0;
         await foreach (var row in FilterValidRowsAsync(rows, cancellationToken))
@@ -46,15 +51,15 @@ internal sealed class BatchImport(
             pendingLength += ticket.GetTextLength();
 
             // The parts double in size, because the number of rows is not known in advance.
-            var partSize = Math.Clamp(_savedRows.Count, FirstPartSize, BulkWriteSize.Large);
+            var partSize = Math.Clamp(bulk.Saved, FirstPartSize, bulk.BatchSize);
             if (_pending.Count >= partSize || pendingLength >= Tickets.MaxTextLengthPerCall)
             {
-                await SavePendingAsync(cancellationToken);
+                await SavePendingAsync(bulk, cancellationToken);
                 pendingLength = 0;
             }
         }
 
-        await SavePendingAsync(cancellationToken);
+        await SavePendingAsync(bulk, cancellationToken);
         var lastLines = _savedRows
             .GroupBy(line => line.Id)
             .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
@@ -100,7 +105,7 @@ internal sealed class BatchImport(
         }
     }
 
-    private async Task SavePendingAsync(CancellationToken cancellationToken)
+    private async Task SavePendingAsync(BulkWrite bulk, CancellationToken cancellationToken)
     {
         ActorContext.SetOperation(ParentOperation.Import);
         var outcomes = await tickets.IssueAsync(campaign, _pending.ConvertAll(row => row.Ticket), cancellationToken);
@@ -119,6 +124,7 @@ internal sealed class BatchImport(
             var url = await links.CreateQrCodeUrlAsync(caller, saved.Campaign, saved.Id);
             _savedRows.Add(new SavedLine(row.Line, saved.Id, url, saved.Barcodes?.Length));
             HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);
+            bulk.ReportSaved(1);
         }
 
         _pending.Clear();

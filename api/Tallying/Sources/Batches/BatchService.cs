@@ -5,6 +5,7 @@ internal sealed class BatchService(
     CertificateSecrets secrets,
     CertificateLinks links,
     Tickets tickets,
+    BulkWriteSize writeSize,
     CampaignActions actions
 )
 {
@@ -41,7 +42,7 @@ internal sealed class BatchService(
         );
 
     /// <exception cref="ProblemException">An outage interrupted the batch. The problem says what was saved.</exception>
-    private static async Task<BatchReport> RunBatchAsync(
+    private async Task<BatchReport> RunBatchAsync(
         BatchImport import,
         IAsyncEnumerable<BatchRow> rows,
         CancellationToken cancellationToken
@@ -49,11 +50,11 @@ internal sealed class BatchService(
     {
         try
         {
-            return await import.RunAsync(rows, cancellationToken);
+            return await import.RunAsync(writeSize, rows, cancellationToken);
         }
-        catch (Exception exception) when (Outages.IsOutage(exception))
+        catch (BulkWriteInterruptedException exception)
         {
-            var saved = import.SavedRowCount;
+            var saved = exception.Saved;
             var detail = Translatable(
                 "An outage interrupted the batch. Rows saved: at least {saved}. Sending it again creates no duplicates "
                     + "if every row has a UUID, or if both requests have the same Idempotency-Key header.",

@@ -7,7 +7,6 @@ internal sealed class ImportSteps(
     IGrainFactory grains,
     ImportPlanLoader loader,
     ImportWriter writer,
-    Tickets tickets,
     ReplacementService replacements,
     CampaignActions actions
 )
@@ -54,7 +53,7 @@ internal sealed class ImportSteps(
     /// <exception cref="ProblemException">An outage or an undo interrupted the import.</exception>
     public async Task<ImportPlan> ApplyAsync(CampaignAccess access, Guid id, ImportPlan plan, IProgress<int>? progress)
     {
-        var supervisor = new ImportSupervisor(access, progress, tickets, replacements, actions);
+        var supervisor = new ImportSupervisor(access, progress, replacements, actions);
         try
         {
             return await BulkInterruptions.ExplainAsync(() => writer.ApplyAsync(access.Slug, id, plan, supervisor));

@@ -6,7 +6,6 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class ImportSupervisor(
     CampaignAccess access,
     IProgress<int>? progress,
-    Tickets tickets,
     ReplacementService replacements,
     CampaignActions actions
 ) : IImportSupervisor
@@ -43,14 +42,14 @@ internal sealed class ImportSupervisor(
         }
     }
 
-    public Task RevokeAsync(Guid certificate) =>
+    public Task RunRevocationAsync(Guid certificate, Func<Task<RevokeStatus>> revoke) =>
         actions.RunAsync(
             access.Caller,
             TallyAudit.RevokeCertificate,
             access.Slug,
             Needs.Write | Needs.AnyState,
             $"{certificate}",
-            _ => tickets.RevokeAsync(access.Slug, certificate)
+            _ => revoke()
         );
 
     public ImportProblem? FindProblem(SaveCertificateOutcome outcome) =>

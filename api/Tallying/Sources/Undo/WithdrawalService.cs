@@ -103,21 +103,25 @@ internal sealed class WithdrawalService(
     }
 
     /// <summary>Skips replaced certificates now, so that the action can recognise a later replacement.</summary>
-    private async Task<List<BulkItem>> SelectAsync(IEnumerable<Guid> ids)
+    /// <remarks>In the order of their changes, the tickets of a batch share the pages of their tables.</remarks>
+    private async Task<List<BulkItem>> SelectAsync(IReadOnlyCollection<Guid> ids)
     {
-        var items = new List<BulkItem>();
-        foreach (var batch in ids.Distinct().Chunk(BulkWriteSize.Small))
+        var found = new List<SelectedTicket>(ids.Count);
+        foreach (var batch in ids.Distinct().Chunk(BulkWriteSize.MaxConcurrentCalls))
         {
-            var replaced = await usages.ListWithReplacementAsync(batch, CancellationToken.None);
-            items.AddRange(
-                batch.Select(id => new BulkItem(
-                    id,
-                    replaced.Contains(id) ? BulkOutcome.Unchanged : BulkOutcome.Pending
-                ))
-            );
+            found.AddRange(await usages.ListSelectedAsync(batch, CancellationToken.None));
         }
 
-        return items;
+        return
+        [
+            .. found
+                .OrderBy(ticket => ticket.Change)
+                .Select(ticket => new BulkItem(
+                    ticket.Certificate,
+                    ticket.IsReplaced ? BulkOutcome.Unchanged : BulkOutcome.Pending
+                )),
+            .. ids.Except(found.Select(ticket => ticket.Certificate)).Select(id => new BulkItem(id)),
+        ];
     }
 
     private Task<(CampaignAccess Access, BulkAction Action)> StartAsync(

@@ -20,6 +20,9 @@ internal sealed partial class BulkStep(
     /// <summary>Whether any ticket so far is waiting for a retry.</summary>
     public bool HasDeferred { get; private set; } = followsDeferred;
 
+    /// <summary>How many tickets are changed at once.</summary>
+    public int Concurrency => concurrency;
+
     public BulkItem[] ListItems() =>
         Array.ConvertAll(items, item => _results.GetValueOrDefault(item.Certificate, item));
 

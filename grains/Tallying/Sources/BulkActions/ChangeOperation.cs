@@ -8,12 +8,25 @@ internal sealed class ChangeOperation(
     TimeProvider time
 ) : IBulkOperation
 {
-    public Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken) =>
-        step.RunEachAsync(
-            step.ListPending(),
-            async id => step.Record(await ChangeAsync(action, step.GetSelected(id), cancellationToken)),
-            cancellationToken
-        );
+    public async Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken)
+    {
+        // Read only the tickets that are changed at once, because a scanner may check an attendee in meanwhile.
+        foreach (var turn in step.ListPending().Chunk(step.Concurrency))
+        {
+            await step.RunTogetherAsync(turn, ChangeTogetherAsync, cancellationToken);
+        }
+
+        async Task ChangeTogetherAsync(Guid[] ids)
+        {
+            var found = await attendees.FindAsync(action.Campaign, ids, cancellationToken);
+            var byId = found.ToDictionary(attendee => attendee.Certificate.Id);
+            await step.RunEachAsync(
+                ids,
+                async id => step.Record(await ChangeAsync(action, step.GetSelected(id), byId.GetValueOrDefault(id))),
+                cancellationToken
+            );
+        }
+    }
 
     private static Guid GetEventId(BulkAction action, Guid id) =>
         HashedUuid.Create(Encoding.UTF8.GetBytes($"{action.Id}:{id}"));
@@ -26,13 +39,9 @@ internal sealed class ChangeOperation(
             _ => BulkItem.Refuse(id, answer ?? ScanAnswer.Unconfirmed),
         };
 
-    private async Task<BulkItem> ChangeAsync(BulkAction action, BulkItem selected, CancellationToken cancellationToken)
+    private async Task<BulkItem> ChangeAsync(BulkAction action, BulkItem selected, Attendee? attendee)
     {
         var id = selected.Certificate;
-
-        // Read each ticket at its turn, because a scanner may have checked the attendee in meanwhile.
-        var found = await attendees.FindAsync(action.Campaign, [id], cancellationToken);
-        var attendee = found.Find(candidate => candidate.Certificate.Id == id);
         var command = action.Command;
         var item = BulkRules.DecideChange(command, id, attendee, time.GetUtcNow());
 

@@ -6,6 +6,7 @@ namespace Actors.Tallying.Sources;
 public sealed class TicketUndoer(
     IGrainFactory grains,
     Tickets tickets,
+    TicketStore ticketStore,
     ImportJournalStore journal,
     TicketUsageStore usages,
     TicketCountStore typeUsages,
@@ -157,10 +158,13 @@ public sealed class TicketUndoer(
             usage is null ? null : replacements.GetValueOrDefault((usage.Ticket.TicketId, usage.Ticket.Ordinal + 1));
     }
 
-    private Task FinishReplacementsAsync(string campaign, IEnumerable<Guid> certificates) =>
-        Parallel.ForEachAsync(certificates, Concurrency, async (id, _) =>
+    private async Task FinishReplacementsAsync(string campaign, IEnumerable<Guid> certificates)
+    {
+        var requested = await ticketStore.ListReplacementRequestedAsync(certificates, CancellationToken.None);
+        await Parallel.ForEachAsync(requested, Concurrency, async (id, _) =>
             await tickets.FinishReplacementAsync(campaign, id)
         );
+    }
 
     private async Task<bool> TryRevertAsync(UndoStep step, CancellationToken cancellationToken)
     {

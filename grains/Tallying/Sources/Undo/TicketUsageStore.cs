@@ -52,15 +52,15 @@ public sealed class TicketUsageStore(Tables tables)
         return await tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
     }
 
-    /// <summary>Returns those of the certificates that have been replaced or transferred.</summary>
-    public ValueTask<ImmutableArray<Guid>> ListWithReplacementAsync(
+    /// <summary>Returns when those of the certificates that exist last changed, and whether they were replaced.</summary>
+    public ValueTask<ImmutableArray<SelectedTicket>> ListSelectedAsync(
         IEnumerable<Guid> ids,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync<Guid>(
+        tables.ListAsync<SelectedTicket>(
             $"""
-            SELECT c.certificate FROM {WantedSql} CROSS JOIN tally_certificate c
-            WHERE c.certificate = wanted AND {TicketSql.IsReplaced("c")}
+            SELECT c.certificate, c.change, {TicketSql.IsReplaced("c")} AS is_replaced
+            FROM {WantedSql} CROSS JOIN tally_certificate c WHERE c.certificate = wanted
             """,
             ToParameters(ids),
             cancellationToken
@@ -138,3 +138,7 @@ public sealed class TicketUsageStore(Tables tables)
             );
     }
 }
+
+/// <summary>A certificate that a bulk action is about to include.</summary>
+/// <param name="Change">The position of its last change.</param>
+public sealed record SelectedTicket(Guid Certificate, long Change, bool IsReplaced);

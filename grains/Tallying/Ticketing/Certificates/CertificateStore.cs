@@ -53,7 +53,7 @@ public class CertificateStore : IDisposable
               AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
             """;
         _readBatcher = new Batcher<Guid, StoredCertificate>(ReadAsync);
-        _writeBatcher = new Batcher<PendingWrite, bool>(WriteAsync);
+        _writeBatcher = new Batcher<PendingWrite, bool>(WriteAsync, BulkWriteSize.MaxConcurrentCalls);
     }
 
     public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _readBatcher.AddAsync(certificate);
@@ -268,6 +268,14 @@ public class CertificateStore : IDisposable
         var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
         var withBarcodes = rows.Where(row => row.AffectsBarcodes).Select(row => row.Certificate).ToList();
 
+        // SQLite rewrites the index of every column that is set, and only an erasure changes the baseline.
+        var eraseBaseline = rows.Exists(row => row.Certificate.Erased)
+            ? $"""
+                import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
+                  WHEN excluded.revoked AND NOT excluded.deleted THEN {ImportBaselineStore.GetErasedSql(_tables)} END,
+                """
+            : "";
+
         // A revocation is stored even if its revision is stale, so it must not bring back former barcodes.
         // Only an erasure, of the attendee or the buyer, changes a revoked certificate. It never lifts a revocation.
         var written = await _tables.ForBatches.InsertAsync(
@@ -279,8 +287,7 @@ public class CertificateStore : IDisposable
                 $"{s_savedColumnDefinitions}, ticket_id uuid, holder_id uuid, ordinal integer",
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
-                  import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
-                    WHEN excluded.revoked AND NOT excluded.deleted THEN {ImportBaselineStore.GetErasedSql(_tables)} END,
+                  {eraseBaseline}
                   signed_until = CASE WHEN excluded.signed_until > tally_certificate.signed_until
                     THEN excluded.signed_until ELSE tally_certificate.signed_until END,
                   before_import = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.before_import END,

@@ -123,7 +123,8 @@ public abstract partial class CertificateStoreConformance<THarness>
             strict: true
         );
         Assert.Equal([returned], await Usages.ListSuccessorsAsync([imported], Cancellation));
-        Assert.Equal([imported], await Usages.ListWithReplacementAsync([imported, returned], Cancellation));
+        var selected = await Usages.ListSelectedAsync([imported, returned], Cancellation);
+        Assert.Equal([imported], selected.Where(ticket => ticket.IsReplaced).Select(ticket => ticket.Certificate));
     }
 
     [Fact]

@@ -8,7 +8,8 @@ public interface IImportSupervisor
     /// <summary>Returns the row with the UUID of the new certificate, or refused.</summary>
     Task<PlannedRow> TransferAsync(PlannedRow row);
 
-    Task RevokeAsync(Guid certificate);
+    /// <summary>Runs the revocation of a certificate, and audits it.</summary>
+    Task RunRevocationAsync(Guid certificate, Func<Task<RevokeStatus>> revoke);
 
     /// <summary>Returns why a ticket was not saved, or null if it was.</summary>
     ImportProblem? FindProblem(SaveCertificateOutcome outcome);

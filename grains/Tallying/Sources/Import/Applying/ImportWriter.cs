@@ -5,6 +5,7 @@ namespace Actors.Tallying.Sources;
 /// <summary>The third step of an import: carries out the plan in batches, and records its progress.</summary>
 public sealed class ImportWriter(
     Tickets tickets,
+    TicketStore ticketStore,
     ImportBaselineStore baselineStore,
     ImportProgressStore progressStore,
     ImportJournal journal,
@@ -43,7 +44,8 @@ public sealed class ImportWriter(
             await journal.RecordAsync(slug, id, batch, plan.Baselines);
             var withBaseline = await IssueAsync(slug, batch, plan.Baselines, supervisor);
             await ChangeAsync(slug, batch, supervisor);
-            await TransferAndRevokeAsync(batch, supervisor);
+            await TransferAsync(batch, supervisor);
+            await RevokeAsync(slug, batch, supervisor);
 
             // If this write is lost, the tickets agree with the file, so the next import only repeats it.
             var saved = batch.Where(row => row.BecomesBaseline && !withBaseline.Contains(row.CertificateId));
@@ -104,16 +106,30 @@ public sealed class ImportWriter(
             CancellationToken.None
         );
 
-    private static async Task TransferAndRevokeAsync(PlannedRow[] batch, IImportSupervisor supervisor)
-    {
-        await Parallel.ForEachAsync(
+    private static Task TransferAsync(PlannedRow[] batch, IImportSupervisor supervisor) =>
+        Parallel.ForEachAsync(
             Find(batch, ImportOutcome.Transferred),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentTransfers },
             async (entry, _) => batch[entry.Index] = await supervisor.TransferAsync(entry.Row)
         );
-        foreach (var (_, row) in Find(batch, ImportOutcome.Revoked))
+
+    /// <summary>Only a ticket whose replacement was requested needs the replacement's grain.</summary>
+    private async Task RevokeAsync(string slug, PlannedRow[] batch, IImportSupervisor supervisor)
+    {
+        var revoked = Find(batch, ImportOutcome.Revoked).Select(entry => entry.Row.CertificateId);
+        foreach (var ids in revoked.Chunk(writeSize.ConcurrentCalls))
         {
-            await supervisor.RevokeAsync(row.CertificateId);
+            var requested = await ticketStore.ListReplacementRequestedAsync(ids, CancellationToken.None);
+            await Task.WhenAll(ids.Select(id => supervisor.RunRevocationAsync(id, () => RevokeOneAsync(id))));
+
+            // A replacement that was requested meanwhile may have read its ticket as valid.
+            var later = await ticketStore.ListReplacementRequestedAsync(ids.Except(requested), CancellationToken.None);
+            await Task.WhenAll(later.Select(id => tickets.RevokeAsync(slug, id)));
+
+            Task<RevokeStatus> RevokeOneAsync(Guid id) =>
+                requested.Contains(id)
+                    ? tickets.RevokeAsync(slug, id)
+                    : tickets.RevokeCertificateAsync(slug, id, RevokeUnless.None);
         }
     }
 }
