@@ -87,6 +87,20 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task ClaimDue_WithoutMailings_FindsOnlyAwaitedMail()
+    {
+        await Store.EnqueueAsync(new("ticket", [1]) { Mailing = "gala" }, Now.AddHours(-1), Cancellation);
+        Assert.Null(await Store.GetNextAwaitedTimeAsync(Cancellation));
+        await Store.EnqueueAsync("receipt", [1], Now, Cancellation);
+        await Store.EnqueueAsync(new("code", [1]) { ExpiresAt = Now.AddHours(1) }, Now.AddMinutes(-1), Cancellation);
+        Assert.Equal(Now.AddMinutes(-1), await Store.GetNextAwaitedTimeAsync(Cancellation));
+
+        var claimed = await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 10, lastMailing: null, Cancellation);
+
+        Assert.Equal(["code", "receipt"], claimed.Select(mail => mail.Id));
+    }
+
+    [Fact]
     public async Task HeldMail_IsWokenUnlessClaimed_AndStillMeetsItsRetentionPeriod()
     {
         var later = Now.AddHours(1);

@@ -23,6 +23,32 @@ public abstract partial class OutboxConformance<THarness>
     }
 
     [Fact]
+    public async Task Forecast_CountsAddresses_EarlierMessagesAndTheTurnsOfOtherMailings()
+    {
+        await SaveCertificateAsync("Zoé", "roy@example.org");
+        await SaveCertificateAsync("Léo", "roy@example.org");
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        await RequestMailsAsync();
+        await AddMessageAsync();
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        var correction = Guid.NewGuid();
+        await AddMessageAsync(id: correction);
+        var now = Storage.Clock.GetUtcNow();
+        await Queue.EnqueueAsync(new("report", [1]) { Mailing = "permits/report" }, now, Cancellation);
+        var tables = Storage.GetService<Tables>();
+        var server = MailServerProvider.Fixed(new() { Host = "127.0.0.1", MaxPerHour = 60 });
+        var throttle = new MailThrottle(new(tables), Queue, server, tables.Signals, Storage.Clock);
+
+        var forecast = await new MailingForecaster(tables, throttle).ReadAsync(Cancellation);
+
+        Assert.Equal(now.AddMinutes(2 + 2 + 1), forecast.EstimateTicketsEnd("expo"));
+        Assert.Equal(now.AddMinutes(2 + 2 + 1), forecast.EstimateMessageEnd(_message));
+        Assert.Equal(now.AddMinutes(4 + 2 + 1), forecast.EstimateMessageEnd(correction));
+        Assert.Null(forecast.EstimateTicketsEnd("gala"));
+    }
+
+    [Fact]
     public async Task Resend_OfATicketThatIsQueuedInAMailing_MovesItAhead()
     {
         await SaveCertificateAsync("Zoé", "zoe@example.org");
