@@ -59,7 +59,7 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal(5, known.Tickets.Count);
     }
 
-    private static EventTickets CreateEventWithoutSessions() =>
+    private EventTickets CreateEventWithoutSessions() =>
         new(s_secret, new(Revision: 0, [Scans.Rules], HighestLimit: 1), [], new Dictionary<Guid, byte[]>())
         {
             Now = Scans.Time,
