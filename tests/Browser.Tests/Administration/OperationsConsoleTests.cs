@@ -88,12 +88,21 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Cancellation);
         await mails.EnqueueAsync("late", [1], now.AddHours(1), Cancellation);
         await mails.MarkFailedAsync("late", "451", now.AddHours(1), Cancellation);
+        var slow = Findings.Create(
+            "requests",
+            FindingLevel.Warning,
+            Translatable("The database was the cause: they waited for it {percent}% of the time.", 98)
+        );
+        const string Route = "POST /api/campaigns/{slug}/certificates/{certificateId}/transfer";
+        var past = new FindingPeriod("slow", slow.Subject, slow.Level, slow.Message, Route, now.AddHours(-1), now, true);
+        await storage.GetRequiredService<FindingPeriodStore>().SaveAsync([past], Cancellation);
 
         await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
         await Expect(desk.MainContent.Locator(".note p"))
             .ToContainTextAsync(["relancez-le", "Envoyez un e-mail de test", "Aucune sauvegarde"]);
         await Expect(desk.DetailValue("E-mails")).ToHaveTextAsync("1 en attente, 1 à réessayer");
         await Expect(desk.DetailValue("Espace libre")).ToContainTextAsync("Go");
+        await Expect(desk.Row(Route)).ToContainTextAsync("La base de données est en cause");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-status");
 
         using var script = Process.Start(

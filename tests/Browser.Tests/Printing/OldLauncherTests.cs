@@ -30,6 +30,6 @@ public sealed class OldLauncherTests
         );
 
         await Expect(kiosk.Page.Locator("#service")).ToBeVisibleAsync();
-        await Expect(desk.MainContent).Not.ToContainTextAsync("too old");
+        await Expect(desk.MainContent.Locator(".list[role=status]")).Not.ToContainTextAsync("too old");
     }
 }

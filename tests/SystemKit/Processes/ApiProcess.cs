@@ -218,6 +218,8 @@ public sealed class ApiProcess : IAsyncDisposable
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            // What a test sees must not depend on how busy this machine is.
+            Environment = { ["Limits__SlowAfter"] = "01:00:00" },
         };
         string[] all =
         [
