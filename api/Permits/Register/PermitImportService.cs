@@ -159,13 +159,20 @@ internal sealed class PermitImportService(
         var today = calendar.GetLocalDate(time.GetUtcNow());
         var stored = await candidates.ListAsync(mapped, today, cancellationToken);
         var kinds = await kindStore.ListAsync(cancellationToken);
-        var plan = PermitImportPlanner.Plan(mapped, stored, sourceNumbers, ImmutableHashSet<int>.Empty, today, kinds);
 
         // Only a plan says which rows are new. Refusing some of them changes the warnings of the others.
-        var retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
-        return retired.Count == 0
-            ? plan
-            : PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today, kinds);
+        HashSet<int> retired = [];
+        return await PlanUnlessRetiredAsync() ?? Plan();
+
+        PermitImportPlan Plan() => PermitImportPlanner.Plan(mapped, stored, sourceNumbers, retired, today, kinds);
+
+        // The first plan ends with this function, so that two are never in memory together.
+        async Task<PermitImportPlan?> PlanUnlessRetiredAsync()
+        {
+            var plan = Plan();
+            retired = await retiredPermits.FindLinesAsync(plan, today, cancellationToken);
+            return retired.Count == 0 ? plan : null;
+        }
     }
 
     /// <summary>A kind that a colleague has created since the plan was made stays as it is.</summary>

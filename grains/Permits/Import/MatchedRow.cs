@@ -11,7 +11,7 @@ internal sealed class MatchedRow(PlannedPermit planned, KnownPermit permit)
 
     public int Line => Planned.Row.Source.Line;
 
-    public PermitTerm Term { get; } = planned.Entry.GetTerm();
+    public PermitTerm Term => Planned.Entry.GetTerm();
 
     public TermAction Action { get; set; }
 

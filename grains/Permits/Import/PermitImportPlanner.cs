@@ -37,6 +37,7 @@ public sealed class PermitImportPlanner
     /// <summary>The lines of each permit. A permit without a number is identified by its values.</summary>
     private readonly Dictionary<(long? Number, PermitEntry? Entry), (int Line, PermitEntry Entry)[]> _lines = [];
     private readonly ImportTable _table;
+    private readonly ListedFields _fields;
     private readonly Dictionary<long, KnownPermit> _stored;
     private readonly PermitMatcher _matcher;
 
@@ -56,6 +57,7 @@ public sealed class PermitImportPlanner
     )
     {
         _table = table;
+        _fields = new(table);
         _stored = stored.ToDictionary(permit => permit.Number);
         _matcher = new(stored);
         _listedMatcher = new([.. stored.Select(permit => permit.FindAsListed()).OfType<KnownPermit>()]);
@@ -110,8 +112,10 @@ public sealed class PermitImportPlanner
 
         plan = UnreadableNumbers.Ask(plan, _table, questions);
         var corrections = PermitCorrections.Ask(plan, stored, _kinds, questions);
-        var combined = PlanPermits(Array.ConvertAll(plan, Correct), questions);
-        return PermitDuplicateWarnings.Add(Array.ConvertAll(combined, RejectIfRetired), stored);
+        Replace(plan, plan.Select(Correct));
+        PlanPermits(plan, questions);
+        Replace(plan, plan.Select(RejectIfRetired));
+        return PermitDuplicateWarnings.Add(plan, stored);
 
         PlannedPermit RejectIfRetired(PlannedPermit planned)
         {
@@ -154,32 +158,41 @@ public sealed class PermitImportPlanner
     /// </summary>
     private PlannedPermit[] MatchRows(RowScreening screening)
     {
-        var exact = _table.Rows.Select(row => PlanRow(row, screening, defersChanged: true)).ToList();
-        var plan = exact
-            .Select((planned, index) => planned ?? PlanRow(_table.Rows[index], screening, defersChanged: false)!)
-            .ToArray();
+        var plan = _table.Rows.Select(row => PlanRow(row, screening, defersChanged: true)).ToArray();
+        for (var index = 0; index < plan.Length; index++)
+        {
+            plan[index] ??= PlanRow(_table.Rows[index], screening, defersChanged: false);
+        }
+
         _lines.Clear();
         _lines.TrimExcess();
-        return plan;
+        return plan!;
     }
 
     /// <summary>
     /// Makes one write of the rows for each permit. Until then, a stored permit's rows count as updated.
     /// </summary>
-    private PlannedPermit[] PlanPermits(PlannedPermit[] plan, QuestionList questions)
+    private void PlanPermits(PlannedPermit[] plan, QuestionList questions)
     {
-        var added = PermitSeries
-            .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.New)])
-            .SelectMany(rows => PermitSeries.PlanNew(rows, _table));
         var matched = PermitSeries
             .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.Updated)])
-            .Select(rows => rows.ConvertAll(planned => new MatchedRow(planned, _stored[planned.Number!.Value])));
-        var updated = new PermitUpdates(_table, _kinds, isExport: _export is not null, _today).Plan(
-            [.. matched],
-            questions
-        );
-        var byLine = added.Concat(updated).ToDictionary(planned => planned.Row.Source.Line);
-        return Array.ConvertAll(plan, planned => byLine.GetValueOrDefault(planned.Row.Source.Line, planned));
+            .Select(rows => rows.ConvertAll(planned => new MatchedRow(planned, _stored[planned.Number!.Value])))
+            .ToList();
+        var added = PermitSeries
+            .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.New)])
+            .SelectMany(rows => PermitSeries.PlanNew(rows, _fields));
+        Replace(plan, added);
+        Replace(plan, new PermitUpdates(_table, _kinds, isExport: _export is not null, _today).Plan(matched, questions));
+    }
+
+    /// <summary>Puts each row in the place of its line. A copy for each step would hold a large plan several times.</summary>
+    private static void Replace(PlannedPermit[] plan, IEnumerable<PlannedPermit> rows)
+    {
+        var places = plan.Index().ToDictionary(item => item.Item.Row.Source.Line, item => item.Index);
+        foreach (var planned in rows)
+        {
+            plan[places[planned.Row.Source.Line]] = planned;
+        }
     }
 
     /// <summary>Directs a row to the renewal that was issued for it as a separate permit, if there is one.</summary>
@@ -287,7 +300,7 @@ public sealed class PermitImportPlanner
         bool HasValues(KnownPermit? permit) =>
             permit is not null
             && permit.Terms.Contains(entry.GetTerm())
-            && permit.Entry.WithValues(entry, PermitValues.ListFields(_table, source, entry)) == permit.Entry;
+            && permit.Entry.WithValues(entry, _fields.List(source, entry)) == permit.Entry;
     }
 
     /// <summary>Prefers a permit that no other line has. Without one, the row repeats that line.</summary>

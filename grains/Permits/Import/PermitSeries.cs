@@ -20,7 +20,7 @@ internal static class PermitSeries
     }
 
     /// <summary>Makes one write of the rows for a new permit. The row with the latest term gives the values.</summary>
-    public static IEnumerable<PlannedPermit> PlanNew(List<PlannedPermit> rows, ImportTable table)
+    public static IEnumerable<PlannedPermit> PlanNew(List<PlannedPermit> rows, ListedFields listed)
     {
         var latest = rows[^1];
         foreach (var earlier in rows.SkipLast(1))
@@ -38,7 +38,7 @@ internal static class PermitSeries
         }
 
         var terms = rows.Select(planned => planned.Entry.GetTerm()).ToImmutableArray();
-        var fields = PermitValues.ListFields(table, latest.Row.Source, latest.Entry);
+        var fields = listed.List(latest.Row.Source, latest.Entry);
         yield return latest with
         {
             OtherTerms = terms[..^1],

@@ -32,6 +32,8 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
         )
     );
 
+    private readonly ListedFields _listed = new(table);
+
     public static ImportProblem StaysWithdrawn { get; } =
         new("stays_withdrawn", Translatable("This permit was withdrawn, and stays withdrawn."));
 
@@ -47,7 +49,8 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
             .Concat(DetailColumns.ListChanges(table, old, entry));
 
     /// <param name="permits">The rows of each permit, with the oldest term first.</param>
-    public List<PlannedPermit> Plan(List<List<MatchedRow>> permits, QuestionList questions)
+    /// <remarks>Enumerate the result once. It empties the list, so that each plan takes the memory of its rows.</remarks>
+    public IEnumerable<PlannedPermit> Plan(List<List<MatchedRow>> permits, QuestionList questions)
     {
         PermitTermRows.Ask(permits, today, questions);
         foreach (var rows in permits)
@@ -57,7 +60,16 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
 
         var disputed = permits.SelectMany(rows => rows).Where(row => !row.Differences.IsEmpty);
         PermitStaffEdits.Ask([.. disputed.OrderBy(row => row.Line)], questions);
-        return [.. permits.SelectMany(PlanPermit)];
+        return TakeEach(permits).SelectMany(PlanPermit);
+
+        static IEnumerable<List<MatchedRow>> TakeEach(List<List<MatchedRow>> all)
+        {
+            while (all is [.., var last])
+            {
+                all.RemoveAt(all.Count - 1);
+                yield return last;
+            }
+        }
     }
 
     private static bool HasOtherValues(MatchedRow row) =>
@@ -87,7 +99,7 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
         var last = row.Permit.Entry.GetTerm();
         var isRenewed = last.Starts > row.Term.Starts && last != row.CorrectedTerm && !last.IsVersionOf(row.Term);
         row.IsPast = isRenewed && row.Term.Ends < today;
-        row.Fields = PermitValues.ListFields(table, row.Planned.Row.Source, row.Planned.Entry);
+        row.Fields = _listed.List(row.Planned.Row.Source, row.Planned.Entry);
         if (!row.IsPast && !row.IsTransfer)
         {
             row.Differences = row.Differences.AddRange(PermitStaffEdits.Find(row, table, kinds));
@@ -191,9 +203,11 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
         var names = latest.Fields.RemoveAll(name =>
             isExport && known.Entry.GetValue(name) == latest.Planned.Entry.GetValue(name)
         );
-        var fields = old.Fields.Union(names, StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        var fields = names.All(name => old.Fields.Contains(name, StringComparer.Ordinal))
+            ? old.Fields
+            : [.. old.Fields.Union(names, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         var listed = Take(old.GetListed(known.Entry), latest, names);
-        return new PermitBaseline([.. fields], [], terms).WithListed(listed, merged);
+        return new PermitBaseline(fields, [], terms).WithListed(listed, merged);
     }
 
     private bool CoversToday(ImmutableArray<PermitTerm> terms) => terms.Any(term => term.Covers(today));

@@ -1,5 +1,3 @@
-using Actors.Importing;
-
 namespace Actors.Permits;
 
 /// <summary>
@@ -33,6 +31,8 @@ internal static class PermitValues
         [KindColumn.Field.Name] = new(entry => entry.Kind, (entry, text) => entry with { Kind = text }),
     };
 
+    public static IEnumerable<string> StandardNames => s_standard.Keys;
+
     public static string GetValue(this PermitEntry entry, string name) =>
         (s_standard.TryGetValue(name, out var accessor) ? accessor.Get(entry) : entry.Details?.Find(GetDetailId(name)))
         ?? "";
@@ -61,20 +61,7 @@ internal static class PermitValues
             .Keys.Where(name => entry.GetValue(name).Length > 0)
             .Concat((entry.Details?.Items ?? []).Select(item => DetailColumns.Prefix + item.Id));
 
-    /// <summary>Returns the names of the fields that a row gives a value or leaves empty, in order.</summary>
-    /// <remarks>An address or a language that is not recognised is neither.</remarks>
-    public static ImmutableArray<string> ListFields(ImportTable table, SheetRow row, PermitEntry entry)
-    {
-        var mapped = table
-            .Columns.Where(pair => pair.Value > 0 && IsValue(pair.Key.Name))
-            .Where(pair =>
-                row[pair.Value].Length == 0 || (pair.Key != PermitColumns.Email && pair.Key != PermitColumns.Locale)
-            )
-            .Select(pair => pair.Key.Name);
-        return [.. entry.ListFilled().Union(mapped, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-    }
-
-    private static bool IsValue(string name) =>
+    public static bool IsValue(string name) =>
         s_standard.ContainsKey(name) || name.StartsWith(DetailColumns.Prefix, StringComparison.Ordinal);
 
     private static string GetDetailId(string name) => name[DetailColumns.Prefix.Length..];

@@ -7,13 +7,30 @@ namespace Actors.Permits;
 /// <remarks>It predicts for a whole file what <see cref="DossierPersistence"/> decides for each permit.</remarks>
 public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers, ErasureStore erasures)
 {
+    private const int PageSize = 1_000;
+
     public async Task<HashSet<int>> FindLinesAsync(
         PermitImportPlan plan,
         DateOnly today,
         CancellationToken cancellationToken
     )
     {
-        var added = await ListAddedAsync(plan, cancellationToken);
+        var lines = new HashSet<int>();
+        foreach (var page in plan.Permits.Where(planned => planned.Row.Outcome is ImportOutcome.New).Chunk(PageSize))
+        {
+            lines.UnionWith(await ListLinesAsync(page, today, cancellationToken));
+        }
+
+        return lines;
+    }
+
+    private async Task<List<int>> ListLinesAsync(
+        PlannedPermit[] page,
+        DateOnly today,
+        CancellationToken cancellationToken
+    )
+    {
+        var added = await ListAddedAsync(page, cancellationToken);
         var erased = await erasures.ListRequestedAsync(
             DossierErasureKinds.Dossier,
             added.Select(permit => permit.Key),
@@ -35,12 +52,12 @@ public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers,
 
     /// <summary>Lists the new permits with the keys that they would get, or had without a kind.</summary>
     private async Task<List<(PlannedPermit Planned, string Key)>> ListAddedAsync(
-        PermitImportPlan plan,
+        PlannedPermit[] page,
         CancellationToken cancellationToken
     )
     {
         var added = new List<(PlannedPermit Planned, string Key)>();
-        foreach (var planned in plan.Permits.Where(planned => planned.Row.Outcome is ImportOutcome.New))
+        foreach (var planned in page)
         {
             var number = planned.Number ?? await numbers.DeriveAsync(planned.Entry, cancellationToken);
             added.Add((planned, ManualPermits.GetKey(number)));
@@ -59,9 +76,9 @@ public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers,
         }
 
         // A permit that got its number before it had a kind must not return when the file gains that column.
-        foreach (var planned in plan.Permits)
+        foreach (var planned in page)
         {
-            if (planned is { Row.Outcome: ImportOutcome.New, Number: null, Entry.Kind: not null })
+            if (planned is { Number: null, Entry.Kind: not null })
             {
                 var number = await numbers.DeriveAsync(planned.Entry with { Kind = null }, cancellationToken);
                 added.Add((planned, ManualPermits.GetKey(number)));

@@ -79,8 +79,16 @@ public static class PermitRules
     /// Replaces each character with an asterisk, except the second character and spaces. <c>Jean Paul</c> becomes
     /// <c>*e** ****</c>.
     /// </summary>
-    internal static string MaskName(string name) =>
-        string.Concat(
-            name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")
-        );
+    internal static string MaskName(string name)
+    {
+        var masked = new StringBuilder(name.Length);
+        var index = 0;
+        foreach (var rune in name.EnumerateRunes())
+        {
+            masked.Append(index == 1 || rune.Value == ' ' ? rune.ToString() : "*");
+            index++;
+        }
+
+        return masked.ToString();
+    }
 }
