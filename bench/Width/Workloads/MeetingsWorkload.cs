@@ -58,7 +58,7 @@ internal sealed class MeetingsWorkload : IWorkload
             site.PostAsync($"{meeting.Path}/links", new { id = "guest", name = meeting.Guest.Name })
         );
         await site.MeasureEachAsync(new("add a host's link", Floor.Commit), some, meeting =>
-            site.PostAsync($"{meeting.Path}/links", new { name = GetHost(meeting.Guest), role = "agent" })
+            site.PostAsync($"{meeting.Path}/links", new { id = "host", name = GetHost(meeting.Guest), role = "agent" })
         );
     }
 

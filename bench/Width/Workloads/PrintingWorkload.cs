@@ -40,10 +40,15 @@ internal sealed class PrintingWorkload : IWorkload
         await MeasureAsync("import members", "", year + 1, "new");
         await MeasureAsync("import the same members", "", year + 1, "unchanged");
         await MeasureAsync("import a new last day for all members", "", year + 2, "updated");
+        if (site.Costs.Last().Value is null)
+        {
+            // In a version without last days, the undo would remove the members.
+            return;
+        }
+
         await site.MeasureAsync(new("undo that import", Floor.RowWritten), members.Length, async () =>
         {
-            var imports = (await site.GetAsync("/api/print/member-imports")).GetProperty("items");
-            var latest = imports.GetArrayLength() > 1 ? imports[0] : throw new InvalidDataException("It is not listed.");
+            var latest = (await site.GetAsync("/api/print/member-imports")).GetProperty("items")[0];
             var undone = await site.PostAsync($"/api/print/member-imports/{latest.GetProperty("id")}/undo");
             Installation.Expect(undone, "count", members.Length);
         });
