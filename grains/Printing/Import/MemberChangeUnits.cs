@@ -18,6 +18,12 @@ internal static class MemberChangeUnits
         var pending = new Queue<MemberChange>();
         foreach (var (unit, first) in changes.Index())
         {
+            if (!givers.Contains(first.Old?.StudentNumber) && !givers.Contains(first.New?.StudentNumber))
+            {
+                assigned.Add(first with { Unit = unit });
+                continue;
+            }
+
             Visit([first]);
             while (pending.TryDequeue(out var change))
             {

@@ -3,6 +3,7 @@ using Actors.Importing;
 namespace Actors.Printing;
 
 /// <summary>Decides what an import does with each row and each stored member. It is a pure function.</summary>
+/// <remarks>Its lists and dictionaries change in place, because copies of 100,000 rows would fill a small heap.</remarks>
 public static class MemberImportPlanner
 {
     public static MemberImportPlan Plan(ImportTable table, KnownMembers known, DateOnly today)
@@ -21,14 +22,14 @@ public static class MemberImportPlanner
         );
         var rows = ValidateRows(table, screening, matcher, surnames, reader);
         var sources = rows.ToDictionary(row => row.Source.Line, row => row.Source);
-        var members = rows.Where(row => row.Outcome is ImportOutcome.New)
+        var members = rows.FindAll(row => row.Outcome is ImportOutcome.New)
             .ToDictionary(row => row.Source.Line, row => matcher.Respell(Read(row)));
         var conflicts = matcher.FindConflicts(
             members,
             (line, old) => HasNameOf(sources[line], members[line], old),
             questions
         );
-        foreach (var line in members.Keys.Except(conflicts.Keys).ToList())
+        foreach (var line in members.Keys.Where(line => !conflicts.ContainsKey(line)))
         {
             if (reader.ClaimGroup(sources[line]) is { } tooMany)
             {
@@ -36,7 +37,11 @@ public static class MemberImportPlanner
             }
         }
 
-        members = members.Where(member => !conflicts.ContainsKey(member.Key)).ToDictionary();
+        foreach (var line in conflicts.Keys)
+        {
+            members.Remove(line);
+        }
+
         var replaced = matcher.FindReplaced(members);
         var numbers = new NumberReview(known, questions);
         var renumbered = numbers.FindRenumbered(
@@ -44,7 +49,11 @@ public static class MemberImportPlanner
             matcher.ListAbsent(rows.Select(Read)),
             line => table.GetCell(sources[line], MemberColumns.Surname)
         );
-        replaced = replaced.Concat(renumbered).ToDictionary();
+        foreach (var (line, old) in renumbered)
+        {
+            replaced.Add(line, old);
+        }
+
         foreach (var (line, old) in replaced)
         {
             members[line] = FillMissingNumber(table, members[line], old);
@@ -60,9 +69,18 @@ public static class MemberImportPlanner
             match => match.Value.Id,
             match => new PlannedMember(members[match.Key], termsByLine[match.Key])
         );
-        var matches = rows.ConvertAll(Match);
+        var holders = new PrintOwner?[rows.Count];
+        for (var index = 0; index < rows.Count; index++)
+        {
+            (rows[index], holders[index]) = Match(rows[index]);
+        }
+
         var review = new MembershipReview(questions, [.. known.Terms.Keys.Where(IsBlocked)], known);
-        review.Ask(matches);
+        review.Ask(rows.Zip(holders));
+        for (var index = 0; index < rows.Count; index++)
+        {
+            rows[index] = Describe(rows[index], holders[index]);
+        }
 
         var added = members
             .Where(row => !replaced.ContainsKey(row.Key))
@@ -70,10 +88,7 @@ public static class MemberImportPlanner
             .ToList();
         var changes = ListChanges(known, listed, added, review);
         return new MemberImportPlan(
-            AnnounceNewGroups(
-                surnames.Describe(matches.ConvertAll(match => Describe(match.Row, match.Member))),
-                groups
-            ),
+            AnnounceNewGroups(surnames.Describe(rows), groups),
             questions.Questions,
             MemberChangeUnits.Assign(changes),
             [.. listed.Keys],
@@ -133,10 +148,11 @@ public static class MemberImportPlanner
         MembershipReview review
     )
     {
-        var takenNumbers = listed
-            .Values.Concat(added)
-            .Select(row => row.Identity.StudentNumber)
+        var takenNumbers = known
+            .Members.Where(member => !listed.ContainsKey(member.Id))
+            .Select(member => member.StudentNumber)
             .ToHashSet(StringComparer.Ordinal);
+        takenNumbers.IntersectWith(listed.Values.Concat(added).Select(row => row.Identity.StudentNumber));
         return
         [
             .. added.Select(row => new MemberChange(
@@ -156,7 +172,7 @@ public static class MemberImportPlanner
             var id = member.Id;
             var old = new NewMember(member.Surname, member.UnionNumber, member.StudentNumber);
             var terms = known.GetTerms(id);
-            var planned = listed.GetValueOrDefault(id) ?? new(old, terms);
+            var planned = listed.GetValueOrDefault(id, new(old, terms));
 
             // The matcher lets a row take the number of an unlisted member only if both are the same person.
             var isMerge = !listed.ContainsKey(id) && old.StudentNumber is { } number && takenNumbers.Contains(number);
@@ -214,6 +230,12 @@ public static class MemberImportPlanner
         {
             var (_, union, student) = ReadMember(table, row);
             var surname = surnames.Read(row);
+            if (matcher.Find(new(surname, union, student)) is { } stored && stored.Surname == surname)
+            {
+                // One instance of the name is enough.
+                surname = stored.Surname;
+            }
+
             var result = new ImportRow(row, surname, ImportRow.JoinDetails(union, student), ImportOutcome.New);
             var status = screening.GetStatus(row);
             if (status is not RowStatus.Valid)
@@ -299,5 +321,5 @@ public static class MemberImportPlanner
                 : null;
     }
 
-    private sealed record PlannedMember(NewMember Identity, StoredTerms Terms);
+    private readonly record struct PlannedMember(NewMember Identity, StoredTerms Terms);
 }

@@ -43,7 +43,7 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
         table.Answers.Contains(AbsentId, s_block.Value) || table.Answers.Contains(UnusedId, s_remove.Value);
 
     /// <param name="rows">The rows of the file, each with the existing member whom it is about.</param>
-    public void Ask(IReadOnlyList<(ImportRow Row, PrintOwner? Member)> rows)
+    public void Ask(IEnumerable<(ImportRow Row, PrintOwner? Member)> rows)
     {
         _listed.UnionWith(MembersOf(row => row.Outcome is not ImportOutcome.Skipped));
         var leftOut = MembersOf(row => row.Outcome is ImportOutcome.Skipped).Except(_listed).ToList();

@@ -84,9 +84,15 @@ internal sealed class SurnameReader
             return rows;
         }
 
-        var described = rows.ConvertAll(row =>
-            IsShortened(row) ? row with { Details = ImportRow.JoinDetails(GetCell(row.Source), row.Details) } : row
-        );
+        for (var index = 0; index < rows.Count; index++)
+        {
+            var row = rows[index];
+            if (IsShortened(row))
+            {
+                rows[index] = row with { Details = ImportRow.JoinDetails(GetCell(row.Source), row.Details) };
+            }
+        }
+
         var first = rows.FindIndex(row =>
             row.Outcome is ImportOutcome.New or ImportOutcome.Updated && IsShortened(row)
         );
@@ -97,10 +103,10 @@ internal sealed class SurnameReader
                 rows[first].Name,
                 GetCell(rows[first].Source)
             );
-            described[first] = described[first].WarnIfProblem(new("full_names", text) { IsAboutFile = true });
+            rows[first] = rows[first].WarnIfProblem(new("full_names", text) { IsAboutFile = true });
         }
 
-        return described;
+        return rows;
 
         bool IsShortened(ImportRow row) => !NameKey.AreSame(row.Name, GetCell(row.Source));
     }
