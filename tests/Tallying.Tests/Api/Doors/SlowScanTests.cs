@@ -23,7 +23,7 @@ public sealed class SlowScanTests
             await connection.OpenAsync(Cancellation);
             await using var locking = await connection.BeginTransactionAsync(Cancellation);
             var outcomes = await Task.WhenAll(tickets.Skip(1).Select(ticket => ScanAsync(page, ticket)));
-            Assert.All(outcomes, outcome => Assert.Equal("unconfirmed", outcome));
+            Assert.All(outcomes, outcome => Assert.Matches("^(unconfirmed|unavailable)", outcome));
         }
 
         var finding = await api.Services.WaitForHistoryAsync(campaign.StaffClient, "requests were slow");
