@@ -44,19 +44,16 @@ public sealed class BulkWrite
     }
 
     /// <summary>Passes the rows to a method that stores a whole batch.</summary>
-    public Task WriteAsync<T>(IReadOnlyList<T> rows, Func<T[], Task> write) => WriteAsync(rows, () => BatchSize, write);
-
-    /// <summary>Calls a grain for each row, and returns the results in the order of the rows.</summary>
-    /// <remarks>The calls of a batch run at once, so that the grains' stores can read and write for them together.</remarks>
-    public async Task<List<TResult>> CallEachAsync<T, TResult>(IReadOnlyList<T> rows, Func<T, Task<TResult>> call)
+    public async Task WriteAsync<T>(IReadOnlyList<T> rows, Func<T[], Task> write)
     {
-        var results = new List<TResult>(rows.Count);
-        await WriteAsync(
-            rows,
-            () => Math.Min(BatchSize, _size.ConcurrentCalls),
-            async batch => results.AddRange(await Task.WhenAll(batch.Select(call)))
-        );
-        return results;
+        var start = 0;
+        while (start < rows.Count)
+        {
+            var batch = rows.Skip(start).Take(BatchSize).ToArray();
+            await write(batch);
+            start += batch.Length;
+            ReportSaved(batch.Length);
+        }
     }
 
     /// <summary>Counts a batch that the caller has cut itself, because some rows must stay together.</summary>
@@ -65,17 +62,5 @@ public sealed class BulkWrite
         // Work that follows the last row, such as marking rows of earlier imports, adds nothing.
         Saved = Math.Min(Saved + count, _total);
         _progress?.Invoke(Saved);
-    }
-
-    private async Task WriteAsync<T>(IReadOnlyList<T> rows, Func<int> getSize, Func<T[], Task> write)
-    {
-        var start = 0;
-        while (start < rows.Count)
-        {
-            var batch = rows.Skip(start).Take(getSize()).ToArray();
-            await write(batch);
-            start += batch.Length;
-            ReportSaved(batch.Length);
-        }
     }
 }

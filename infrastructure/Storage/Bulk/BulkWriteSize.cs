@@ -23,7 +23,7 @@ public sealed class BulkWriteSize(Tables tables, TimeProvider time)
     /// <summary>The most rows for one transaction.</summary>
     public int Current => PrefersLarge ? Large : Small;
 
-    /// <summary>How many records to change at once through their own grains, whose writes then share a transaction.</summary>
+    /// <summary>How many records to change at once, if each needs a grain call or has rows in many tables.</summary>
     public int ConcurrentCalls => PrefersLarge ? MaxConcurrentCalls : FanOut.DefaultLimit;
 
     private bool PrefersLarge

@@ -88,6 +88,27 @@ public sealed class PermitBatchWriterTests
     }
 
     [Fact]
+    public async Task Enter_WhileDoorsScan_WritesFewPermitsInEachTransaction()
+    {
+        await using var cluster = await StartAsync();
+        var writer = cluster.Services.GetRequiredService<PermitBatchWriter>();
+        var command = new EnterPermit(s_entry, ImportId: Guid.NewGuid(), ImportSize: 150);
+        cluster.Services.GetRequiredService<BulkWriteSize>().RecordScan();
+
+        await writer.EnterAsync(Enumerable.Range(100_001, 150).Select(number => (ManualPermits.GetKey(number), command)));
+
+        // Each transaction has its own etag.
+        var sizes = await cluster
+            .Services.GetRequiredService<Tables>()
+            .ListAsync<int>(
+                "SELECT count(*) FROM permit_case GROUP BY etag ORDER BY min(key)",
+                parameters: null,
+                TestContext.Current.CancellationToken
+            );
+        Assert.Equal("64 64 22", string.Join(' ', sizes));
+    }
+
+    [Fact]
     public async Task AlertSweep_NoPermitHasAnAlertToChange_CallsNoGrain()
     {
         await using var cluster = await StartAsync();

@@ -36,35 +36,24 @@ public sealed class BulkWriteTests : IDisposable
     }
 
     [Fact]
-    public async Task CallEach_WhileDoorsScan_CallsFewAtOnceAndKeepsTheOrder()
+    public async Task Write_OutageInTheSecondBatch_StopsAndCountsTheFirst()
     {
-        var rows = Enumerable.Range(0, 150).ToList();
-        Size.RecordScan();
-
-        var results = await BulkWrite.RunAsync(Size, rows.Count, _progress.Add, bulk =>
-            bulk.CallEachAsync(rows, row => Task.FromResult(row))
-        );
-
-        Assert.Equal(rows, results);
-        Assert.Equal([64, 128, 150], _progress);
-    }
-
-    [Fact]
-    public async Task CallEach_OutageInTheSecondBatch_StopsAndCountsTheFirst()
-    {
-        var rows = Enumerable.Range(0, 500).ToList();
-        var called = 0;
+        var batchCount = 0;
 
         var exception = await Assert.ThrowsAsync<BulkWriteInterruptedException>(() =>
-            BulkWrite.RunAsync(Size, rows.Count, progress: null, bulk => bulk.CallEachAsync(rows, CallAsync))
+            BulkWrite.RunAsync(Size, 500, progress: null, async bulk =>
+            {
+                await bulk.WriteAsync(new int[500], _ => WriteAsync());
+                return true;
+            })
         );
 
-        Assert.Equal((200, 500, 400), (exception.Saved, exception.Total, called));
+        Assert.Equal((200, 500, 2), (exception.Saved, exception.Total, batchCount));
 
-        Task<int> CallAsync(int row)
+        Task WriteAsync()
         {
-            called++;
-            return row == 300 ? Task.FromException<int>(new TimeoutException()) : Task.FromResult(row);
+            batchCount++;
+            return batchCount == 2 ? Task.FromException(new TimeoutException()) : Task.CompletedTask;
         }
     }
 
