@@ -31,8 +31,8 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly SqliteConnection _writeConnection;
     private readonly GroupCommit _commits;
-    private readonly ConcurrentDictionary<(string Table, string Columns), string> _insertSql = [];
-    private readonly Dictionary<(string Table, string Columns), SqliteInsert> _preparedInserts = [];
+    private readonly ConcurrentDictionary<(string Table, string Columns, string OnConflict), string> _insertSql = [];
+    private readonly Dictionary<(string Table, string Columns, string OnConflict), SqliteInsert> _preparedInserts = [];
 
     /// <param name="maxPages">A limit on the file's size, for tests of a full disk.</param>
     public SqliteTables(string connectionString, StorageHealth health, int? maxPages = null)
@@ -95,7 +95,8 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     /// </summary>
     public override ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
-        var sql = _insertSql.GetOrAdd((rows.Table, rows.Columns), static (_, batch) => BuildInsertSql(batch), rows);
+        var key = (rows.Table, rows.Columns, rows.OnConflict);
+        var sql = _insertSql.GetOrAdd(key, static (_, batch) => BuildInsertSql(batch), rows);
         return this.TraceAsync("SQL write", sql, () =>
             CommitAsync(InsertRowsAsync, isUrgent: true, CancellationToken.None)
         );
@@ -249,10 +250,10 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 
     private SqliteInsert GetOrPrepareInsert(AppendBatch rows)
     {
-        if (!_preparedInserts.TryGetValue((rows.Table, rows.Columns), out var insert))
+        if (!_preparedInserts.TryGetValue((rows.Table, rows.Columns, rows.OnConflict), out var insert))
         {
             insert = new SqliteInsert(_writeConnection.Handle!, BuildInsertSql(rows));
-            _preparedInserts[(rows.Table, rows.Columns)] = insert;
+            _preparedInserts[(rows.Table, rows.Columns, rows.OnConflict)] = insert;
         }
 
         return insert;

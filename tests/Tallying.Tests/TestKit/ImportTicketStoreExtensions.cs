@@ -10,6 +10,7 @@ internal static class ImportTicketStoreExtensions
     )
     {
         var rows = await store.ReadAllAsync(campaign, cancellationToken).ToListAsync(cancellationToken);
-        return rows.Where(row => row.Baseline is not null).ToDictionary(row => row.Certificate.Id, row => row.Baseline!);
+        return rows.Where(row => row.Baseline is not null)
+            .ToDictionary(row => row.Certificate.Id, row => row.Baseline!);
     }
 }

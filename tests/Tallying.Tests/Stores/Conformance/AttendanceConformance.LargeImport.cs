@@ -14,7 +14,7 @@ public abstract partial class AttendanceConformance<THarness>
     [InlineData("Name|Hopper Grace Brewster", "possible-corrections")]
     [InlineData("Name|Grace Hopper|Nina One|Nina Two", "other-list")]
     [InlineData("Name|Li Wen Ann|Li Wne", " New ")]
-    [InlineData("Name;Ticket number|Somebody Else;42", "likely-transfers")]
+    [InlineData("Name;Ticket number|Somebody Else;42", "holder-conflicts")]
     [InlineData("Name;Ticket number|Turing;T-42", "further-tickets")]
     [InlineData("Name;Member|Mary Fairfax;0731", "changed-attendees")]
     [InlineData("Name;Locker|Katherine Johnson;L1", " New ")]

@@ -98,7 +98,10 @@ public abstract partial class CertificateStoreConformance<THarness>
         var added = CreateCertificate(Guid.NewGuid(), 1) with { Barcodes = [_strong] };
         Assert.Equal(existing.Id, Assert.Single(await Store.ListExistingAsync([existing.Id, added.Id], Cancellation)));
 
-        var stored = await Store.AddAsync([new(existing, "ABCD1234", """{"identity":"first"}"""), new(added, "ABCD1235", """{"identity":"second"}""")]);
+        var stored = await Store.AddAsync([
+            new(existing, "ABCD1234", """{"identity":"first"}"""),
+            new(added, "ABCD1235", """{"identity":"second"}"""),
+        ]);
 
         Assert.Same(added, Assert.Single(stored));
         Assert.Equal(1, (await Store.FindAsync(existing.Id)).Content!.Version);

@@ -33,7 +33,7 @@ internal sealed class BookingPairing(
         var identities = new Lazy<Dictionary<int, string>>(() => NumberIdentities(identify));
 
         // The pairing hashes nothing if no ticket is free, but one that is not loaded can have the identity.
-        draft.Known.Lookups?.Identities.UnionWith(identities.Value.Values.Select(draft.Baselines.HashIdentity).ToList());
+        draft.Known.Lookups?.Identities.UnionWith([.. identities.Value.Values.Select(draft.Baselines.HashIdentity)]);
         return InOrder(
             row => draft.Baselines.HashIdentity(identities.Value[row.Position]),
             ticket => draft.Baselines.FindIdentity(ticket.Id) ?? ""

@@ -21,8 +21,12 @@ internal static class CorrectionRules
         var isComplete = !NamesakeRules.SuggestsOtherList(missingCount, matchedCount);
         if (isComplete && pairs.Count + renumbered.Count + matchedCount > 0)
         {
-            var sample = NamesakeRules.CreateSampleOfOtherList(draft, matchedCount);
-            draft.Known.Lookups?.Samples.Add(sample with { OnlyImported = true, OnlyWithoutKeys = !HasKeyColumn(draft) });
+            var sample = NamesakeRules.CreateSampleOfOtherList(draft, matchedCount) with
+            {
+                OnlyImported = true,
+                OnlyWithoutKeys = !HasKeyColumn(draft),
+            };
+            draft.Known.Lookups?.Samples.Add(sample);
         }
 
         var isSameList =

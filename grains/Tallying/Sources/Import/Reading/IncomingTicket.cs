@@ -27,12 +27,14 @@ public sealed record IncomingTicket
     /// <summary>Where the row has the metadata to store.</summary>
     internal MetadataColumns? MetadataColumns { get; init; }
 
-    /// <summary>The metadata of a row with an omitted cell. Any other is read again, so that it takes no memory.</summary>
+    /// <summary>The metadata of a row with an omitted cell. Any other is read again, which saves memory.</summary>
     internal ImmutableArray<TextPair> ScreenedMetadata { get; init; }
 
     /// <summary>The metadata to store, other than the parts of the name. An empty value removes its field.</summary>
     public ImmutableArray<TextPair> ListMetadata() =>
-        HasOmittedCell ? ScreenedMetadata : MetadataColumns!.Read(new(Context, Result.Source, isScreened: true), OwnEmail);
+        HasOmittedCell
+            ? ScreenedMetadata
+            : MetadataColumns!.Read(new(Context, Result.Source, isScreened: true), OwnEmail);
 
     public DateTimeOffset? ValidityStart { get; init; }
 
