@@ -306,7 +306,8 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
               count(*) FILTER (WHERE presence = '{PresenceStates.NoExitRecorded}' AND NOT is_revoked) AS no_exit_recorded
             FROM (
               SELECT a.revoked AS is_revoked, a.blocked AS is_blocked, {sql.HasEntered} AS has_entered,
-                {sql.IsAwaited} AS is_awaited, {sql.IsInside} AS is_inside, {sql.Presence} AS presence
+                CASE WHEN {sql.HasEntered} THEN FALSE ELSE {sql.IsAwaited} END AS is_awaited,
+                {sql.IsInside} AS is_inside, {sql.Presence} AS presence
               FROM tally_attendee a WHERE {sql.Where} LIMIT {int.MaxValue}) AS attendees
             """,
             sql.Parameters,
@@ -356,15 +357,7 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
     )
     {
         var sql = await AttendeeFilterSql.CreateAsync(tables, campaign, filter, cancellationToken);
-        var rows = await tables.ListAsync<Totals>(
-            $"""
-            SELECT count(*) AS people, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
-              count(*) FILTER (WHERE {sql.IsNoShow}) AS no_shows
-            FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected}
-            """,
-            sql.Parameters,
-            cancellationToken
-        );
+        var rows = await tables.ListAsync<Totals>(sql.SelectCounts(byType: false), sql.Parameters, cancellationToken);
         var totals = rows.Single();
         var newestFirst = await tables.ListAsync<FirstEntryCount>(
             $"""
@@ -375,7 +368,7 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
             cancellationToken
         );
         var lastDay = newestFirst.Where(quarter => newestFirst[0].Start - quarter.Start < TimeSpan.FromDays(1));
-        return new Attendance(totals.People, totals.Came, [.. lastDay.Reverse()], totals.NoShows, Breakdown: []);
+        return new Attendance(totals.Expected, totals.Came, [.. lastDay.Reverse()], totals.NoShows, Breakdown: []);
     }
 
     /// <summary>Returns the attendance by zone, day and ticket type. The filter's status is ignored.</summary>
@@ -471,7 +464,7 @@ public sealed class AttendanceStore(Tables tables, WithheldRecords withheld)
         bool IsSelfCancelled
     );
 
-    private sealed record Totals(long People, long Came, long NoShows);
+    private sealed record Totals(long Expected, long Came, long NoShows);
 
     private sealed record AttendeeEventRow : TallyEventRow
     {

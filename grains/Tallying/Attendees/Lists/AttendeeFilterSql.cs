@@ -168,7 +168,10 @@ internal sealed class AttendeeFilterSql
     public string IsAwaited { get; }
 
     /// <summary>The condition that the attendee has arrived, or is awaited.</summary>
-    public string IsExpected => $"({IsAwaited} OR {HasEntered})";
+    /// <remarks>
+    /// The cheaper test comes first. With sessions, <see cref="IsAwaited"/> reads a column that the covering indexes lack.
+    /// </remarks>
+    public string IsExpected => NarrowsEntries ? $"({IsAwaited} OR {HasEntered})" : $"({HasEntered} OR {IsAwaited})";
 
     /// <summary>The condition that the attendee was expected but has not entered, and any session is over.</summary>
     public string IsNoShow => $"(NOT {HasEntered} AND {_isOverdue})";
@@ -235,6 +238,23 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.NoShow, _) => IsNoShow,
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
         };
+
+    /// <summary>Returns a query for the columns <c>expected</c>, <c>came</c> and <c>no_shows</c>.</summary>
+    /// <param name="byType">Whether to return a row for each <c>ticket_type</c> that has expected attendees.</param>
+    /// <remarks>
+    /// It ignores the status. The LIMIT keeps the subquery from being merged, which would evaluate its conditions for
+    /// each count.
+    /// </remarks>
+    public string SelectCounts(bool byType) =>
+        $"""
+            SELECT {(byType ? "ticket_type," : "")} count(state) AS expected,
+              count(*) FILTER (WHERE state = 'came') AS came, count(*) FILTER (WHERE state = 'overdue') AS no_shows
+            FROM (
+              SELECT a.ticket_type, CASE WHEN {HasEntered} THEN 'came'
+                WHEN {IsAwaited} THEN CASE WHEN {_isOverdue} THEN 'overdue' ELSE 'awaited' END END AS state
+              FROM tally_attendee a WHERE {CampaignAndType} LIMIT {int.MaxValue}) AS attendees
+            {(byType ? "GROUP BY ticket_type HAVING count(state) > 0" : "")}
+            """;
 
     public static async Task<AttendeeFilterSql> CreateAsync(
         Tables tables,

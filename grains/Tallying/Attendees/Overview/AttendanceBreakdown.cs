@@ -151,11 +151,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
                 );
                 var sql = new AttendeeFilterSql(tables, campaign, narrowed, selection);
                 var rows = await tables.ListAsync(
-                    $"""
-                    SELECT a.ticket_type, count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
-                      count(*) FILTER (WHERE {sql.IsNoShow}) AS no_shows
-                    FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected} GROUP BY a.ticket_type
-                    """,
+                    sql.SelectCounts(byType: true),
                     sql.Parameters,
                     (TypeRow row) =>
                         new AttendanceCount(zone.Id, day, row.TicketType, row.Expected, row.Came, row.NoShows),
