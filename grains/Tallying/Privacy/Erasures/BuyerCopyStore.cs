@@ -18,6 +18,7 @@ internal sealed class BuyerCopyStore(Tables tables)
         );
 
     /// <summary>Returns the next page of the buyers of all campaigns. The last page is empty.</summary>
+    /// <remarks>The index of bookings names the campaigns that have any, so other tickets are not read.</remarks>
     public ValueTask<ImmutableArray<BuyerCopy>> ReadBuyerCopiesAsync(
         TextFilter filter,
         BuyerCopy? after,
@@ -26,6 +27,7 @@ internal sealed class BuyerCopyStore(Tables tables)
         tables.ListAsync<BuyerCopy>(
             $"""
             {BuyerCopy.SelectSql} AND (c.campaign, c.change) > (@campaign, @change)
+              AND c.campaign IN (SELECT b.campaign FROM tally_certificate b WHERE b.booking IS NOT NULL)
               AND {TextFilter.ToSql(tables, "@filter", "c.buyer_name", "c.buyer_email", "c.booking_reference")}
             ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
             """,
