@@ -175,18 +175,6 @@ Scenario[] scenarios =
         PushFaults.RunAsync
     ),
     new(
-        "push-deliveries",
-        "a notification to 100,000 users: CPU time and bytes written per push, beside the Web Push library alone "
-            + "(arguments: number of users; outage; kill; limit)",
-        PushDeliveries.RunAsync
-    ),
-    new(
-        PushLibrary.ScenarioName,
-        "CPU time per push of the Web Push library alone, as push-deliveries starts it (arguments: number of "
-            + "pushes; URL of a push service)",
-        PushLibrary.RunAsync
-    ),
-    new(
         "permit-delays",
         "delay of time-based alerts with 100,000 open dossiers, after the API process was killed (argument: "
             + "number of dossiers)",
