@@ -36,7 +36,7 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
             ?.Value;
 
     /// <summary>Returns whether all processes of a cluster that read a setting must agree on it.</summary>
-    /// <param name="name">The name of a setting, or of an entry below one, such as <c>Section:Servers:a:Url</c>.</param>
+    /// <param name="name">A setting, or an entry below one, such as <c>Section:Servers:a:Url</c>.</param>
     public bool IsShared(string name) => _sharedNames.Contains(string.Join(':', name.Split(':').Take(2)));
 
     /// <summary>

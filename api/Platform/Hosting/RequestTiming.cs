@@ -56,7 +56,7 @@ public static class RequestTiming
     private static bool IsPageOrImage(string mediaType) =>
         mediaType is "text/html" || mediaType.StartsWith("image/", StringComparison.Ordinal);
 
-    /// <summary>Returns the method and route template, or null if the duration says nothing about the service.</summary>
+    /// <summary>Returns the method and route template, or null if the duration shows no fault.</summary>
     private static string? FindOperation(HttpContext context)
     {
         // The exception handler middleware clears the request's own endpoint.

@@ -5,7 +5,7 @@ public sealed class FindingPeriodStore(Tables tables)
 {
     public const int MaxCount = 500;
 
-    /// <summary>A finding that returns within this time continues its period, so that it cannot flood the list.</summary>
+    /// <summary>A finding that returns within this time continues its period, to keep the list short.</summary>
     private static readonly TimeSpan s_maxPause = TimeSpan.FromMinutes(1);
 
     public static TimeSpan MaxAge { get; } = TimeSpan.FromDays(90);

@@ -83,7 +83,7 @@ internal sealed class SharedSettings
         );
     }
 
-    /// <summary>A default with the same value is enough. A silo does not read the sections that only APIs have.</summary>
+    /// <summary>A default with the same value is enough. A silo does not read every section.</summary>
     private bool Lacks(ProcessInfo process, SettingInfo wanted)
     {
         if (Find(process, wanted.Name) is { } own)
