@@ -82,7 +82,7 @@ public sealed class ImportTicketStore(Tables tables)
             WHERE {hasAddress} {tables.JsonValuesSql("@holderAddresses")} AND {isOpen}
             UNION ALL
             SELECT certificate FROM tally_certificate
-            WHERE campaign = @campaign AND booking IS NOT NULL AND booking IN ({SelectIds("@bookings")}) AND {isOpen}
+            WHERE campaign = @campaign AND booking IN ({SelectIds("@bookings")}) AND {isOpen}
             """,
             new
             {
