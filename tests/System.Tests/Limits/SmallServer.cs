@@ -46,6 +46,13 @@ public sealed class SmallServer : IAsyncDisposable
         return path;
     }
 
+    internal Task<LimitReply> AddTicketsAsync(string eventPath, int count) =>
+        UploadAsync(
+            $"{eventPath}/certificates/batch",
+            LargeFiles.ToCsv(LargeFiles.ListPeople(["data.name", "metadata.company"], 0, count, remarkLength: 12)),
+            "text/csv"
+        );
+
     public async ValueTask DisposeAsync()
     {
         if (_api is not null)
@@ -65,9 +72,11 @@ internal sealed record LimitReply(int Status, string Body)
 {
     public JsonNode Json => JsonNode.Parse(Body)!;
 
+    public string Summary => $"{Status}: {Body[..Math.Min(Body.Length, 1_000)]}";
+
     public LimitReply ShouldSucceed()
     {
-        Assert.True(Status is >= 200 and < 300, $"{Status}: {Body[..Math.Min(Body.Length, 1_000)]}");
+        Assert.True(Status is >= 200 and < 300, Summary);
         return this;
     }
 }

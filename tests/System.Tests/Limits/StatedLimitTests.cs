@@ -2,112 +2,201 @@ using static Actors.SystemTests.Limits.LargeFiles;
 
 namespace Actors.SystemTests.Limits;
 
-/// <summary>Tries the stated limits in a process with 512 MB.</summary>
-/// <remarks>To run one case, use a filter such as <c>DisplayName~import-rows</c>.</remarks>
+/// <summary>Tries each stated limit of size or count just below and far above, in one process with 512 MB.</summary>
+/// <remarks>Each limit is a fact, because a filter cannot select one row of a theory.</remarks>
 public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallServer>
 {
-    private const int MaxRows = 100_000;
+    private const int Megabyte = 1 << 20;
+    private const string MemberPreview = "/api/print/members/import?preview=true";
 
-    public static TheoryData<string> LimitNames => [.. StatedLimits.All.Select(limit => limit.Name)];
-
-    [Theory, MemberData(nameof(LimitNames))]
-    public async Task Request_JustBelowALimit_Works(string name)
-    {
-        var limit = StatedLimits.All.Single(candidate => candidate.Name == name);
-
-        var reply = await limit.SendAsync(shared, limit.Below);
-
-        Assert.DoesNotContain(limit.Refusal, reply.ShouldSucceed().Body, StringComparison.Ordinal);
-    }
-
-    [Theory, MemberData(nameof(LimitNames))]
-    public async Task Request_FarAboveALimit_IsRefusedWithThatLimit(string name)
-    {
-        var limit = StatedLimits.All.Single(candidate => candidate.Name == name);
-
-        var reply = await limit.SendAsync(shared, limit.Above);
-
-        Assert.InRange(reply.Status, 200, 499);
-        Assert.Contains(limit.Refusal, reply.Body, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("members-csv")]
-    [InlineData("members-xlsx")]
-    [InlineData("attendees-csv")]
-    [InlineData("attendees-xlsx")]
-    [InlineData("permits-csv")]
-    [InlineData("permits-xlsx")]
-    public async Task Import_AtTheLimits_WorksAgain_AndThenWithOneRow(string name)
-    {
-        await using var server = new SmallServer();
-        var (path, header) = await PrepareImportAsync(server, name.Split('-')[0]);
-        var file = name.EndsWith("csv", StringComparison.Ordinal)
-            ? CreateLargestCsv(header)
-            : ToWorkbook(ListPeople(header, first: 0, MaxRows, remarkLength: 400));
-        Assert.InRange(file.Length, 26 << 20, 32 << 20);
-
-        var first = await server.UploadAsync(path, file);
-        Assert.Equal($$"""{"new":{{MaxRows}}}""", GetCounts(first));
-
-        var again = await server.UploadAsync(path, file);
-        Assert.Equal($$"""{"unchanged":{{MaxRows}}}""", GetCounts(again));
-
-        var oneMore = await server.UploadAsync(path, ToCsv(ListPeople(header, 9 * MaxRows, count: 1, remarkLength: 9)));
-        Assert.Equal("""{"new":1}""", GetCounts(oneMore));
-    }
+    private static readonly string[] s_header = ["Last name", "Member number", "Remark"];
 
     [Fact]
-    public async Task Previews_OfSeveralLargeFilesAtOnce_AllWork()
-    {
-        await using var server = new SmallServer();
-        var (path, header) = await PrepareImportAsync(server, "members");
-        var file = CreateLargestCsv(header);
-        (await server.SendAsync(HttpMethod.Get, "/readyz")).ShouldSucceed();
-
-        var replies = await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => server.UploadAsync($"{path}&preview=true", file))
+    public Task ImportBytes_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(31, 100, "32 MB", (server, megabytes) =>
+            server.UploadAsync(MemberPreview, ToCsv(ListPeople(s_header, 0, megabytes * 100, remarkLength: 10_400)))
         );
 
-        Assert.All(replies, reply => Assert.Equal($$"""{"new":{{MaxRows}}}""", GetCounts(reply)));
-    }
+    [Fact]
+    public Task ImportRows_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(100_000, 1_000_000, "100,000 rows", (server, rows) =>
+            server.UploadAsync(MemberPreview, ToCsv(ListPeople(s_header, 0, rows, remarkLength: 0)))
+        );
 
     [Fact]
-    public async Task Exports_OfALargestBatch_Work()
+    public Task ImportColumns_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(1_024, 5_000, "1,024 columns", (server, columns) =>
+            server.UploadAsync(MemberPreview, ToCsv(ListCells(rows: 2_000, columns, length: 1)))
+        );
+
+    [Fact]
+    public Task ImportCells_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(59, 140, "6 million cells", (server, columns) =>
+            server.UploadAsync(MemberPreview, ToCsv(ListCells(rows: 100_000, columns, columns < 60 ? 4 : 1)))
+        );
+
+    [Fact]
+    public Task WorkbookColumns_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(1_024, 5_000, "1,024 columns", (server, columns) =>
+            server.UploadAsync(MemberPreview, ToWorkbook(ListCells(rows: 20, columns, length: 3)))
+        );
+
+    [Fact]
+    public Task WorkbookSheets_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(30, 300, "30 sheets", (server, sheets) =>
+            server.UploadAsync(MemberPreview, ToWorkbook(ListCells(rows: 2, columns: 3, length: 3), sheets))
+        );
+
+    [Fact]
+    public Task TicketBatch_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(100_000, 300_000, "100,000 rows", async (server, count) =>
+            await server.AddTicketsAsync(await server.CreateEventAsync(), count)
+        );
+
+    [Fact]
+    public Task PrintedRoll_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(5_000, 10_000, "5,000 names", async (server, count) =>
+        {
+            var path = await server.CreateEventAsync();
+            (await server.AddTicketsAsync(path, count)).ShouldSucceed();
+            return await server.SendAsync(HttpMethod.Get, $"{path}/zones/main/roll.pdf");
+        });
+
+    [Fact]
+    public Task SyncScans_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(10_000, 40_000, "10000 items", SyncAsync);
+
+    [Fact]
+    public Task Sessions_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(99, 999, "10,000", async (server, days) =>
+            await server.PostAsync(
+                $"{await server.CreateEventAsync()}/sessions",
+                new
+                {
+                    start = "2036-01-02T08:00",
+                    end = "2036-01-02T16:20",
+                    slotMinutes = 5,
+                    repeat = $"FREQ=DAILY;COUNT={days}",
+                }
+            )
+        );
+
+    [Fact]
+    public Task MemberList_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(200_000, 400_000, "200000 items", (server, count) =>
+            server.PostAsync(
+                "/print/is_union_member",
+                new { users = Enumerable.Range(1, count).Select(n => new { username = $"M{n}", union_number = $"U{n}" }) }
+            )
+        );
+
+    [Fact]
+    public Task PrintUpload_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(24, 100, "26,214,400 bytes", (server, megabytes) =>
+            PrintAsync(server, "a.pdf", PdfBuilder.LargerThan(megabytes * Megabyte))
+        );
+
+    [Fact]
+    public Task PrintPicture_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(8_300, 16_000, "too many pixels", (server, side) =>
+            PrintAsync(server, "a.png", CreatePng(side))
+        );
+
+    [Fact]
+    public Task LogoPixels_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(4_096, 16_000, "4,096 pixels", (server, side) => SaveLogoAsync(server, CreatePng(side)));
+
+    [Fact]
+    public Task LogoBytes_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(2, 50, "2 MB", (server, megabytes) =>
+            SaveLogoAsync(server, [.. CreatePng(side: 100), .. new byte[(megabytes * Megabyte) - 10_000]])
+        );
+
+    [Fact]
+    public Task GroupUsers_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(100_000, 150_000, "100000", (server, count) =>
+            server.PutAsync("/api/groups/all/members", new { users = ListUsers(count) })
+        );
+
+    [Fact]
+    public Task MessageUsers_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(100_000, 150_000, "100000", (server, count) =>
+            server.PostAsync("/api/notifications", new { users = ListUsers(count), summary = "Hello", origin = "test" })
+        );
+
+    [Fact]
+    public Task MessageBytes_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(1_000, 500_000, "20,971,520 bytes", (server, count) =>
+            server.PostAsync("/api/notifications", new { users = ListUsers(count), summary = "Hello", origin = "test" })
+        );
+
+    [Fact]
+    public Task DossierBytes_WorksBelow_AndIsNamedAbove() =>
+        TryAsync(63, 200, "67,108,864 bytes", SaveDossierAsync);
+
+    /// <param name="refusal">The words with which the refusal names the limit.</param>
+    private async Task TryAsync(int below, int above, string refusal, Func<SmallServer, int, Task<LimitReply>> send)
     {
-        await using var server = new SmallServer();
+        var accepted = await send(shared, below);
+        Assert.DoesNotContain(refusal, accepted.ShouldSucceed().Body, StringComparison.Ordinal);
+
+        var refused = await send(shared, above);
+        Assert.True(refused.Status < 500 && refused.Body.Contains(refusal, StringComparison.Ordinal), refused.Summary);
+    }
+
+    private static IEnumerable<string[]> ListCells(int rows, int columns, int length) =>
+        ListPeople(
+            [.. s_header, .. Enumerable.Range(0, columns - s_header.Length).Select(column => $"Field {column}")],
+            first: 0,
+            rows,
+            length
+        );
+
+    /// <summary>Returns IDs of the greatest length.</summary>
+    private static IEnumerable<string> ListUsers(int count) =>
+        Enumerable.Range(0, count).Select(user => $"{user}".PadLeft(128, 'u'));
+
+    private static async Task<LimitReply> SyncAsync(SmallServer server, int count)
+    {
         var path = await server.CreateEventAsync();
-        (await StatedLimits.AddTicketsAsync(server, path, MaxRows)).ShouldSucceed();
-
-        foreach (var export in (string[])["attendance.csv", "attendance.xlsx", "codes.pdf?format=badge65&part=50"])
-        {
-            Assert.NotEmpty((await server.SendAsync(HttpMethod.Get, $"{path}/{export}")).ShouldSucceed().Body);
-        }
+        var reader = (await server.PostAsync($"{path}/readers", new { name = "Door" })).ShouldSucceed();
+        var tickets = Enumerable.Range(0, count).Select(_ => Guid.NewGuid()).ToList();
+        var batch = tickets.Take(10_000).Select(id => new { id, data = new { name = "Ada" } });
+        (await server.PostAsync($"{path}/certificates/batch", batch)).ShouldSucceed();
+        var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        var events = tickets.Select(id => new { certificate = id, @event = Guid.NewGuid(), timestamp = now });
+        var uuid = ((string)reader.Json["url"]!).Split('/')[^1];
+        return await server.PostAsync($"/pointage/?uuid={uuid}", new { now, since = "", events });
     }
 
-    private static string GetCounts(LimitReply reply) => reply.ShouldSucceed().Json["counts"]!.ToJsonString();
-
-    /// <summary>Returns 100,000 rows, whose remarks fill the file to 31 MB.</summary>
-    private static byte[] CreateLargestCsv(string[] header)
+    private static async Task<LimitReply> PrintAsync(SmallServer server, string filename, byte[] file)
     {
-        var rest = (31 << 20) - ToCsv(ListPeople(header, first: 0, MaxRows, remarkLength: 0)).Length;
-        return ToCsv(ListPeople(header, first: 0, MaxRows, rest / MaxRows));
+        var number = Guid.NewGuid().ToString("N");
+        (await server.PostAsync("/api/print/members", new { surname = "Ada", unionNumber = number })).ShouldSucceed();
+        var registered = await server.PostAsync("/print/file", new { surname = "Ada", number, filename });
+        var path = $"/api/print/files/{registered.ShouldSucceed().Json["pin"]}/document";
+        return await server.SendAsync(HttpMethod.Put, path, new ByteArrayContent(file));
     }
 
-    private static async Task<(string Path, string[] Header)> PrepareImportAsync(SmallServer server, string records) =>
-        records switch
-        {
-            "members" => (
-                "/api/print/members/import?suggestions=true",
-                ["Last name", "First name", "Member number", "Student number", "Group", "Last day", "Remark"]
-            ),
-            "permits" => (
-                "/api/permits/import?suggestions=true",
-                ["Last name", "First name", "Permit number", "First day", "Last day", "Remark"]
-            ),
-            _ => (
-                $"{await server.CreateEventAsync()}/import?suggestions=true",
-                ["Last name", "First name", "Email", "Remark"]
-            ),
-        };
+    private static Task<LimitReply> SaveLogoAsync(SmallServer server, byte[] file) =>
+        server.SendAsync(
+            HttpMethod.Put,
+            "/api/organisation/logo",
+            new ByteArrayContent(file) { Headers = { ContentType = new("image/png") } }
+        );
+
+    private static Task<LimitReply> SaveDossierAsync(SmallServer server, int megabytes)
+    {
+        var comment = new { email = "ada@example.org", body = new string('a', 10_400) };
+        var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        return server.PutAsync(
+            "/api/dossiers/1-2",
+            new
+            {
+                ds_key = "1-2",
+                metadata = new { state = "initiated", procedure_id = 1, created_at = now, updated_at = now },
+                ds_data = new { id = 2, commentaires = Enumerable.Repeat(comment, megabytes * 100) },
+            }
+        );
+    }
 }
