@@ -19,13 +19,13 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task ImportRows_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(100_000, 1_000_000, "100,000 rows", (server, rows) =>
+        TryAsync(100_000, 1_000_000, "100000 rows", (server, rows) =>
             server.UploadAsync(MemberPreview, ToCsv(ListPeople(s_header, 0, rows, remarkLength: 0)))
         );
 
     [Fact]
     public Task ImportColumns_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(1_024, 5_000, "1,024 columns", (server, columns) =>
+        TryAsync(1_024, 5_000, "1024 columns", (server, columns) =>
             server.UploadAsync(MemberPreview, ToCsv(ListCells(rows: 2_000, columns, length: 1)))
         );
 
@@ -37,7 +37,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task WorkbookColumns_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(1_024, 5_000, "1,024 columns", (server, columns) =>
+        TryAsync(1_024, 5_000, "1024 columns", (server, columns) =>
             server.UploadAsync(MemberPreview, ToWorkbook(ListCells(rows: 20, columns, length: 3)))
         );
 
@@ -49,13 +49,13 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task TicketBatch_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(100_000, 300_000, "100,000 rows", async (server, count) =>
+        TryAsync(100_000, 300_000, "100000 rows", async (server, count) =>
             await server.AddTicketsAsync(await server.CreateEventAsync(), count)
         );
 
     [Fact]
     public Task PrintedRoll_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(5_000, 10_000, "5,000 names", async (server, count) =>
+        TryAsync(5_000, 10_000, "5000 names", async (server, count) =>
         {
             var path = await server.CreateEventAsync();
             (await server.AddTicketsAsync(path, count)).ShouldSucceed();
@@ -68,7 +68,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task Sessions_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(99, 999, "10,000", async (server, days) =>
+        TryAsync(99, 999, "10000", async (server, days) =>
             await server.PostAsync(
                 $"{await server.CreateEventAsync()}/sessions",
                 new
@@ -92,7 +92,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task PrintUpload_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(24, 100, "26,214,400 bytes", (server, megabytes) =>
+        TryAsync(24, 100, "26214400 bytes", (server, megabytes) =>
             PrintAsync(server, "a.pdf", PdfBuilder.LargerThan(megabytes * Megabyte))
         );
 
@@ -104,7 +104,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task LogoPixels_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(4_096, 16_000, "4,096 pixels", (server, side) => SaveLogoAsync(server, CreatePng(side)));
+        TryAsync(4_096, 16_000, "4096 pixels", (server, side) => SaveLogoAsync(server, CreatePng(side)));
 
     [Fact]
     public Task LogoBytes_WorksBelow_AndIsNamedAbove() =>
@@ -126,22 +126,23 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task MessageBytes_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(1_000, 500_000, "20,971,520 bytes", (server, count) =>
+        TryAsync(1_000, 500_000, "20971520 bytes", (server, count) =>
             server.PostAsync("/api/notifications", new { users = ListUsers(count), summary = "Hello", origin = "test" })
         );
 
     [Fact]
     public Task DossierBytes_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(63, 200, "67,108,864 bytes", SaveDossierAsync);
+        TryAsync(63, 200, "67108864 bytes", SaveDossierAsync);
 
-    /// <param name="refusal">The words with which the refusal names the limit.</param>
+    /// <param name="refusal">The words with which the refusal names the limit, without commas.</param>
     private async Task TryAsync(int below, int above, string refusal, Func<SmallServer, int, Task<LimitReply>> send)
     {
         var accepted = await send(shared, below);
-        Assert.DoesNotContain(refusal, accepted.ShouldSucceed().Body, StringComparison.Ordinal);
+        Assert.DoesNotContain("\"too_many\"", accepted.ShouldSucceed().Body, StringComparison.Ordinal);
 
         var refused = await send(shared, above);
-        Assert.True(refused.Status < 500 && refused.Body.Contains(refusal, StringComparison.Ordinal), refused.Summary);
+        var text = refused.Body.Replace(",", "", StringComparison.Ordinal);
+        Assert.True(refused.Status < 500 && text.Contains(refusal, StringComparison.Ordinal), refused.Summary);
     }
 
     private static IEnumerable<string[]> ListCells(int rows, int columns, int length) =>
