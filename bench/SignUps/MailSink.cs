@@ -35,12 +35,7 @@ internal sealed class MailSink : IDisposable
 
     /// <summary>The arguments that make an API process send its emails here.</summary>
     public string[] Settings =>
-        [
-            "--Mail:Host=127.0.0.1",
-            $"--Mail:Port={Port}",
-            "--Mail:Security=none",
-            "--Mail:From=library@example.org",
-        ];
+        ["--Mail:Host=127.0.0.1", $"--Mail:Port={Port}", "--Mail:Security=none", "--Mail:From=library@example.org"];
 
     /// <summary>Waits for the next email to an address, and returns it without its soft line breaks.</summary>
     public Task<string> ReceiveAsync(string address) =>

@@ -59,7 +59,8 @@ internal sealed class SignUpSite(ApiProcess api, MailSink mail) : IAsyncDisposab
         return succeeded ? time : null;
     }
 
-    public Task SignUpAsync(string slug, int people, Guid session) => Visitors.SignUpAsync(api, mail, slug, people, session);
+    public Task SignUpAsync(string slug, int people, Guid session) =>
+        Visitors.SignUpAsync(api, mail, slug, people, session);
 
     public async ValueTask DisposeAsync()
     {

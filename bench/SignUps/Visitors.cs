@@ -39,7 +39,13 @@ internal static partial class Visitors
     }
 
     /// <summary>Sends the form from a network of its own, confirms it, and returns the email address.</summary>
-    private static async Task<string> VisitAsync(ApiProcess api, MailSink mail, string slug, Guid? session, CancellationToken cancellationToken)
+    private static async Task<string> VisitAsync(
+        ApiProcess api,
+        MailSink mail,
+        string slug,
+        Guid? session,
+        CancellationToken cancellationToken
+    )
     {
         var number = Interlocked.Increment(ref s_visitors);
         var address = $"visitor{number}@example.org";

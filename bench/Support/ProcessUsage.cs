@@ -22,7 +22,8 @@ internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long By
     {
         if (OperatingSystem.IsLinux() && GetCpuClock(id, out var clock) == 0 && GetClockTime(clock, out var time) == 0)
         {
-            return TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromTicks(time.Nanoseconds / TimeSpan.NanosecondsPerTick);
+            return TimeSpan.FromSeconds(time.Seconds)
+                + TimeSpan.FromTicks(time.Nanoseconds / TimeSpan.NanosecondsPerTick);
         }
 
         using var process = Process.GetProcessById(id);

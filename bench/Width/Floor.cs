@@ -52,11 +52,14 @@ internal sealed class Floor(string name, Func<Task<double>> measureAsync)
         MeasureInNewDatabase(rows, _ => { }, database => Insert(database, rows, perCommit));
 
     private static double MeasureReads() =>
-        MeasureInNewDatabase(Rows, database => Insert(database, Rows, Rows), database =>
-            JsonSerializer.Serialize(
-                Stream.Null,
-                database.Connection.Query<Row>("SELECT id, name, email, data FROM item", buffered: false)
-            )
+        MeasureInNewDatabase(
+            Rows,
+            database => Insert(database, Rows, Rows),
+            database =>
+                JsonSerializer.Serialize(
+                    Stream.Null,
+                    database.Connection.Query<Row>("SELECT id, name, email, data FROM item", buffered: false)
+                )
         );
 
     private static double MeasureInNewDatabase(int rows, Action<SqliteFile> prepare, Action<SqliteFile> work)

@@ -48,7 +48,10 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
     /// </param>
     public void Add(string name, object options, PropertyInfo property, IConfigurationSection configuredSection)
     {
-        if (!property.IsDefined(typeof(PerProcessAttribute)) && !options.GetType().IsDefined(typeof(PerProcessAttribute)))
+        if (
+            !property.IsDefined(typeof(PerProcessAttribute))
+            && !options.GetType().IsDefined(typeof(PerProcessAttribute))
+        )
         {
             _sharedNames.Add(name);
         }

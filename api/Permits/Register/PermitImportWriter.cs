@@ -93,7 +93,9 @@ internal sealed class PermitImportWriter(
             var statuses = await batches.EnterAsync(
                 batch.Select(item => (ManualPermits.GetKey(item.Number), CreateCommand(item.Permit, import)))
             );
-            foreach (var (item, status) in batch.Zip(statuses).Where(pair => pair.Second is not SaveDossierStatus.Saved))
+            foreach (
+                var (item, status) in batch.Zip(statuses).Where(pair => pair.Second is not SaveDossierStatus.Saved)
+            )
             {
                 unplanned[item.Permit.Row.Source.Line] = Describe(item.Permit.Row, status);
             }

@@ -83,7 +83,11 @@ internal sealed class MailServerService(
                 var server = await ParseAsync(request);
                 return await ReplaceAsync(
                     caller,
-                    server with { MaxPerHour = request.MaxPerHour, MaxPerDay = request.MaxPerDay }
+                    server with
+                    {
+                        MaxPerHour = request.MaxPerHour,
+                        MaxPerDay = request.MaxPerDay,
+                    }
                 );
             }
         );

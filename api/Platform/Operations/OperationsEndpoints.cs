@@ -32,7 +32,10 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, ErasureStatusCheck>();
         services.AddSingleton<StatusCheck, ProxyStatusCheck>();
         services.AddSingleton<StatusPoller>().AddHostedService(provider => provider.GetRequiredService<StatusPoller>());
-        services.AddSingleton<FindingLedger>().AddSingleton<FindingHistoryService>().AddHostedService<FindingRecorder>();
+        services
+            .AddSingleton<FindingLedger>()
+            .AddSingleton<FindingHistoryService>()
+            .AddHostedService<FindingRecorder>();
         services.AddSingleton<ErrorMailer>().AddHostedService<ErrorAlerts>();
         services.AddSingleton<BackupActions>();
         services.AddSingleton<SettingsService>().AddSingleton<SiloTester>();

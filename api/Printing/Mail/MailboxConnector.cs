@@ -63,7 +63,12 @@ internal sealed class MailboxConnector(
             return inbox;
         }
         catch (Exception exception)
-            when (exception is IOException or SocketException or TimeoutException or ProtocolException or CommandException
+            when (exception
+                    is IOException
+                        or SocketException
+                        or TimeoutException
+                        or ProtocolException
+                        or CommandException
                 && !ImapFailures.IsServerBusy(exception)
             )
         {

@@ -30,7 +30,11 @@ internal sealed class AttendeeImports : IWorkload
         await MeasureRowsAsync("revoke tickets", async () =>
         {
             var filter = new { search = "example.org" };
-            Installation.Expect(await site.PostAsync($"{fair.Route}/certificates/revoke", new { filter }), "count", people.Length);
+            Installation.Expect(
+                await site.PostAsync($"{fair.Route}/certificates/revoke", new { filter }),
+                "count",
+                people.Length
+            );
             await fair.ExpectAttendeesAsync(people.Length, "status=revoked");
         });
 

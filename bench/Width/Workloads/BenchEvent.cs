@@ -17,7 +17,12 @@ internal sealed class BenchEvent(Installation site, string slug, string reader)
     }
 
     /// <summary>Imports a spreadsheet, and checks that every row has the outcome.</summary>
-    public async Task<JsonElement> ImportAsync(Person[] people, string outcome, string type = "Day", bool preview = false)
+    public async Task<JsonElement> ImportAsync(
+        Person[] people,
+        string outcome,
+        string type = "Day",
+        bool preview = false
+    )
     {
         var result = await site.PostCsvAsync(
             $"{Route}/import?suggestions=true&preview={preview}",

@@ -70,15 +70,21 @@ internal sealed class CheckIn : IWorkload
                 await fair.ScanAsync(batch);
             }
         });
-        await site.MeasureEachAsync(new("scan", Floor.Commit), arrivals[..SingleScans], person => fair.ScanAsync(person));
+        await site.MeasureEachAsync(new("scan", Floor.Commit), arrivals[..SingleScans], person =>
+            fair.ScanAsync(person)
+        );
 
         var address = new Uri(site.Api.BaseAddress, $"/hubs/readers?reader={fair.Reader}");
         await using var hub = await HubClient.ConnectAsync(address, CancellationToken.None);
-        await site.MeasureEachAsync(new("scan", Floor.Commit, Interface.Hub), arrivals[SingleScans..(2 * SingleScans)], person =>
-        {
-            var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
-            return hub.InvokeAsync("Scan", CancellationToken.None, BenchEvent.CreateScan(person, now));
-        });
+        await site.MeasureEachAsync(
+            new("scan", Floor.Commit, Interface.Hub),
+            arrivals[SingleScans..(2 * SingleScans)],
+            person =>
+            {
+                var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+                return hub.InvokeAsync("Scan", CancellationToken.None, BenchEvent.CreateScan(person, now));
+            }
+        );
         await fair.ExpectAttendeesAsync(arrivals.Length, "status=came");
     }
 

@@ -26,15 +26,21 @@ internal sealed class DataRequests : IWorkload
         }
 
         await Meter.WaitUntilIdleAsync(site.Api.ProcessId);
-        await site.MeasureReadAsync(new("search, without a match", Floor.Request), () => FindAsync(site, "Ada Lovelace"));
+        await site.MeasureReadAsync(new("search, without a match", Floor.Request), () =>
+            FindAsync(site, "Ada Lovelace")
+        );
         await site.MeasureReadAsync(new("search by name", Floor.Request), () => FindAsync(site, people[0].Name));
-        await site.MeasureReadAsync(new("search by email address", Floor.Request), () => FindAsync(site, people[0].Email));
+        await site.MeasureReadAsync(new("search by email address", Floor.Request), () =>
+            FindAsync(site, people[0].Email)
+        );
 
         var selections = await Task.WhenAll(holders[..Erasures].Select(person => FindAsync(site, person.Name)));
         await site.MeasureEachAsync(new("export a person's data", Floor.Request), selections, records =>
             site.PostAsync("/api/privacy/export", new { records })
         );
-        await site.MeasureEachAsync(new("erase a person", Floor.Commit), selections, records => EraseAsync(site, records));
+        await site.MeasureEachAsync(new("erase a person", Floor.Commit), selections, records =>
+            EraseAsync(site, records)
+        );
         await ConsolePages.MeasureAsync(site, "/console/personal-data", "/console/retention");
         await Commands.MeasureAsync(site, "actors erasures", "erasures", "-");
     }
@@ -59,7 +65,12 @@ internal sealed class DataRequests : IWorkload
             report = await site.PostAsync("/api/privacy/erasures/status", new { records });
         }
 
-        if (!report.GetProperty("records").EnumerateArray().All(record => record.GetProperty("state").ValueEquals("completed")))
+        if (
+            !report
+                .GetProperty("records")
+                .EnumerateArray()
+                .All(record => record.GetProperty("state").ValueEquals("completed"))
+        )
         {
             throw new InvalidDataException($"The erasure is incomplete: {report}");
         }

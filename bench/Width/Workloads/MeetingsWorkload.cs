@@ -57,9 +57,15 @@ internal sealed class MeetingsWorkload : IWorkload
         await site.MeasureEachAsync(new("add a guest's link", Floor.Commit), some, meeting =>
             site.PostAsync($"{meeting.Path}/links", new { id = "guest", name = meeting.Guest.Name })
         );
-        await site.MeasureEachAsync(new("add a host's link", Floor.Commit), some, meeting =>
-            site.PostAsync($"{meeting.Path}/links", new { id = "host", name = GetHost(meeting.Guest), role = "agent" })
-        );
+        await site.MeasureEachAsync(new("add a host's link", Floor.Commit), some, meeting => site.PostAsync(
+                $"{meeting.Path}/links",
+                new
+                {
+                    id = "host",
+                    name = GetHost(meeting.Guest),
+                    role = "agent",
+                }
+            ));
     }
 
     /// <summary>Half of the changed meetings have personal links.</summary>

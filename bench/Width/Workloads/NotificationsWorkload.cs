@@ -141,7 +141,11 @@ internal sealed class NotificationsWorkload : IWorkload, IAsyncDisposable
     {
         var token = await GetTokenAsync(site, users[0]);
         await site.MeasureReadAsync(new("list a user's notifications", Floor.Request), async () =>
-            Installation.Expect(await site.SendAsVisitorAsync(HttpMethod.Get, "/push/notifications", token: token), "unread", 4)
+            Installation.Expect(
+                await site.SendAsVisitorAsync(HttpMethod.Get, "/push/notifications", token: token),
+                "unread",
+                4
+            )
         );
         await site.MeasureListAsync("list a group's members", "/api/groups/residents/members", users.Length);
         await site.MeasureGetAsync("list users", "/api/push/users");
@@ -150,7 +154,9 @@ internal sealed class NotificationsWorkload : IWorkload, IAsyncDisposable
         await site.MeasureGetAsync("list messages", "/api/push/messages");
         await site.MeasureGetAsync("list push services", "/api/push/services");
 
-        var received = (await site.GetAsync($"/api/push/users/{users[users.Length / 2]}/messages")).GetProperty("items");
+        var received = (await site.GetAsync($"/api/push/users/{users[users.Length / 2]}/messages")).GetProperty(
+            "items"
+        );
         var reference = received.EnumerateArray().Last().GetProperty("message").GetProperty("reference");
         await site.MeasureGetAsync("read a large message", $"/api/push/messages/{reference}");
         await site.MeasureListAsync("list its recipients", $"/api/push/messages/{reference}/recipients", users.Length);

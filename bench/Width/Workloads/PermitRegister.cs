@@ -19,7 +19,13 @@ internal sealed class PermitRegister : IWorkload
     public string[] Settings => [SiloProcess.FastReadersSetting];
 
     /// <summary>Imports a term of one year for each person, and checks that every row has the outcome.</summary>
-    public static async Task ImportAsync(Installation site, Person[] people, string outcome, int yearsAhead = 0, bool preview = false)
+    public static async Task ImportAsync(
+        Installation site,
+        Person[] people,
+        string outcome,
+        int yearsAhead = 0,
+        bool preview = false
+    )
     {
         var year = TimeProvider.System.GetUtcNow().Year + yearsAhead;
         var result = await site.PostCsvAsync(
@@ -66,25 +72,33 @@ internal sealed class PermitRegister : IWorkload
     {
         var year = TimeProvider.System.GetUtcNow().Year;
         var routes = new List<string>();
-        await site.MeasureEachAsync(new("enter a permit", Floor.Commit), People.Generate(SingleChanges, seed: 17), async person =>
-        {
-            var permit = new
+        await site.MeasureEachAsync(
+            new("enter a permit", Floor.Commit),
+            People.Generate(SingleChanges, seed: 17),
+            async person =>
             {
-                person.Reference,
-                firstName = person.GivenName,
-                lastName = person.Surname,
-                birthDate = person.Birth,
-                purpose = "Terrace",
-                starts = $"{year}-01-01",
-                ends = $"{year}-12-31",
-            };
-            routes.Add($"/api/permits/{(await site.PostAsync("/api/permits", permit)).GetProperty("id")}");
-        });
+                var permit = new
+                {
+                    person.Reference,
+                    firstName = person.GivenName,
+                    lastName = person.Surname,
+                    birthDate = person.Birth,
+                    purpose = "Terrace",
+                    starts = $"{year}-01-01",
+                    ends = $"{year}-12-31",
+                };
+                routes.Add($"/api/permits/{(await site.PostAsync("/api/permits", permit)).GetProperty("id")}");
+            }
+        );
         var term = new { starts = $"{year + 1}-01-01", ends = $"{year + 1}-12-31" };
-        await site.MeasureEachAsync(new("renew a permit", Floor.Commit), routes, route => site.PostAsync($"{route}/renew", term));
+        await site.MeasureEachAsync(new("renew a permit", Floor.Commit), routes, route =>
+            site.PostAsync($"{route}/renew", term)
+        );
         await site.MeasureGetAsync("a permit's sheet", $"{routes[0]}/handout.pdf");
         await site.MeasureGetAsync("a permit's history", $"{routes[0]}/history");
-        await site.MeasureEachAsync(new("withdraw a permit", Floor.Commit), routes, route => site.PostAsync($"{route}/withdraw"));
+        await site.MeasureEachAsync(new("withdraw a permit", Floor.Commit), routes, route =>
+            site.PostAsync($"{route}/withdraw")
+        );
     }
 
     private static async Task MeasureScansAsync(Installation site)
@@ -92,7 +106,9 @@ internal sealed class PermitRegister : IWorkload
         var attendees = People.Generate(1_000, seed: 18);
         var fair = await BenchEvent.CreateAsync(site, "fair");
         await fair.CreateTicketsAsync(attendees);
-        await fair.ScanDuringAsync("at rest", attendees[..100], () => Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System));
+        await fair.ScanDuringAsync("at rest", attendees[..100], () =>
+            Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System)
+        );
         await fair.ScanDuringAsync("beside a permit import", attendees[100..], () =>
             ImportAsync(site, People.Generate(1_000 * site.Scale, seed: 19), "new")
         );

@@ -157,7 +157,11 @@ internal sealed class PrintingWorkload : IWorkload
             Installation.Expect(await site.GetAsync("/api/print/statistics"), "prints", 40 * site.Scale)
         );
         await site.MeasureGetAsync("print report", "/api/print/report");
-        await site.MeasureWorkbookAsync("print report as a workbook, per print", "/api/print/report.xlsx", 40 * site.Scale);
+        await site.MeasureWorkbookAsync(
+            "print report as a workbook, per print",
+            "/api/print/report.xlsx",
+            40 * site.Scale
+        );
     }
 
     private static async Task<string> AddTerminalAsync(Installation site, string name) =>

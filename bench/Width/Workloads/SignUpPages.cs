@@ -20,7 +20,11 @@ internal sealed class SignUpPages : IWorkload
         await site.MeasureGetAsync("list sign-ups", "/api/campaigns/encore/sign-ups");
         await site.MeasureGetAsync("a sign-up page", "/events/encore", Interface.Page);
         await MeasureSessionsAsync(site);
-        await ConsolePages.MeasureAsync(site, "/console/campaigns/encore/sign-up", "/console/campaigns/museum/sessions");
+        await ConsolePages.MeasureAsync(
+            site,
+            "/console/campaigns/encore/sign-up",
+            "/console/campaigns/museum/sessions"
+        );
     }
 
     /// <summary>Each person opens the page, sends the form, confirms it and gets two emails.</summary>

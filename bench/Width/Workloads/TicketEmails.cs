@@ -12,7 +12,9 @@ internal sealed class TicketEmails : IWorkload
         var people = People.Generate(500 * site.Scale, seed: 14);
         var fair = await BenchEvent.CreateAsync(site, "fair");
         await fair.CreateTicketsAsync(people);
-        await site.MeasureAsync(new("email tickets", MailLibrary.Floor), people.Length, () => EmailTicketsAsync(site, fair, people));
+        await site.MeasureAsync(new("email tickets", MailLibrary.Floor), people.Length, () =>
+            EmailTicketsAsync(site, fair, people)
+        );
         site.Notes.Add($"{people.Length:N0} tickets took {site.Mail.Connections:N0} SMTP connections");
 
         await site.MeasureAsync(new("write to attendees", MailLibrary.Floor), people.Length, async () =>
@@ -36,7 +38,10 @@ internal sealed class TicketEmails : IWorkload
 
     private static async Task EmailTicketsAsync(Installation site, BenchEvent fair, Person[] people)
     {
-        await site.PostAsync($"{fair.Route}/mailing", new { subject = "Your ticket", text = "Hello {name}, see you soon." });
+        await site.PostAsync(
+            $"{fair.Route}/mailing",
+            new { subject = "Your ticket", text = "Hello {name}, see you soon." }
+        );
         await ReceiveAsync(site, people);
     }
 

@@ -13,7 +13,9 @@ public sealed class DossierDecisions(AlertRules rules, WorkCalendar calendar, Ti
         var terms = (old?.Record.ListTerms() ?? []).Apply(command);
         var record = ManualPermits.Complete(ManualPermits.ToDossier(key, command.Entry).WithTerms(terms), old, now);
         var baseline = command.Baseline ?? old?.Baseline?.AfterEdit(ManualPermits.ToEntry(old.Record), command.Entry);
-        var entered = StoredDossier.From(old, record, now).WithImport(command.ImportId, command.ImportSize, old?.Record);
+        var entered = StoredDossier
+            .From(old, record, now)
+            .WithImport(command.ImportId, command.ImportSize, old?.Record);
         return ApplyAlertRules(entered with { Baseline = baseline });
     }
 

@@ -182,7 +182,10 @@ public sealed class PermitImportPlanner
             .Group([.. plan.Where(planned => planned.Row.Outcome is ImportOutcome.New)])
             .SelectMany(rows => PermitSeries.PlanNew(rows, _fields));
         Replace(plan, added);
-        Replace(plan, new PermitUpdates(_table, _kinds, isExport: _export is not null, _today).Plan(matched, questions));
+        Replace(
+            plan,
+            new PermitUpdates(_table, _kinds, isExport: _export is not null, _today).Plan(matched, questions)
+        );
     }
 
     /// <summary>Puts each row in the place of its line. A copy for each step would hold a large plan several times.</summary>

@@ -78,7 +78,8 @@ internal sealed class SimilarPermits
             .Where(_byNumber.ContainsKey)
             .Select(number => _byNumber[number])
             .ToList();
-        var others = PermitMatchKeys.ListSimilar(row, name)
+        var others = PermitMatchKeys
+            .ListSimilar(row, name)
             .Where(key => _byKey[key].Count() <= MaxSharingAKey)
             .SelectMany(key => _byKey[key]);
         foreach (var candidate in identified.Concat(others).DistinctBy(candidate => candidate.Permit.Number))

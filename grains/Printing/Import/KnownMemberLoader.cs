@@ -64,7 +64,8 @@ internal sealed class KnownMemberLoader(
     private static IEnumerable<string> ListNumberKeys(ImportTable table) =>
         table
             .Rows.SelectMany(row =>
-                (string[])[table.GetCell(row, MemberColumns.UnionNumber), table.GetCell(row, MemberColumns.StudentNumber)]
+                (string[])
+                    [table.GetCell(row, MemberColumns.UnionNumber), table.GetCell(row, MemberColumns.StudentNumber)]
             )
             .Where(cell => cell.Length is > 0 and <= ColumnText.MaxLength)
             .SelectMany(cell => new[] { cell, FormattedNumbers.Unformat(cell) }.Distinct(StringComparer.Ordinal))

@@ -53,7 +53,9 @@ internal sealed class MemberNumbers
         }
 
         return _twins.Contains(key)
-            ? _twins[key].Prepend(first).MaxBy(old => (NameKey.AreSame(old.Surname, surname), _getNumber(old) == number))
+            ? _twins[key]
+                .Prepend(first)
+                .MaxBy(old => (NameKey.AreSame(old.Surname, surname), _getNumber(old) == number))
             : first;
     }
 }

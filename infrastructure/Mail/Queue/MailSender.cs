@@ -166,7 +166,8 @@ internal sealed partial class MailSender(
         var maxConnections = run.Count < EmailsBeforeMoreConnections ? 1 : MailConnections.MaxCount;
         if (
             await connections.FindFreeAsync(server, maxConnections, cancellationToken) is not { } connection
-            || await throttle.TryTakeTurnAsync(server, inProgress: run.Attempts.Count, cancellationToken) is not { } turn
+            || await throttle.TryTakeTurnAsync(server, inProgress: run.Attempts.Count, cancellationToken)
+                is not { } turn
         )
         {
             return false;
@@ -202,9 +203,8 @@ internal sealed partial class MailSender(
         }
 
         var interval = mailServer.Current.GetLimits().GetInterval();
-        var timeout = interval > TimeSpan.Zero && interval < MailLease.RenewalInterval
-            ? interval
-            : MailLease.RenewalInterval;
+        var timeout =
+            interval > TimeSpan.Zero && interval < MailLease.RenewalInterval ? interval : MailLease.RenewalInterval;
         Task anyEnded = Task.WhenAny(run.Attempts.Select(attempt => attempt.Result));
         await anyEnded.WaitAsync(timeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return true;

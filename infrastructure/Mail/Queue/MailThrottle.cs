@@ -137,11 +137,13 @@ public sealed class MailThrottle(
         var before = await UpdateAsync(
             state =>
             {
-                var after = state.Revision == revision
-                    ? state.After(mail, result, now, now + limits.GetInterval())
-                    : state;
+                var after =
+                    state.Revision == revision ? state.After(mail, result, now, now + limits.GetInterval()) : state;
                 return isTaken && limits.PerDay is not null
-                    ? after with { Usage = MailUsage.Of(state.Usage, turn.Server, now).Add(now) }
+                    ? after with
+                    {
+                        Usage = MailUsage.Of(state.Usage, turn.Server, now).Add(now),
+                    }
                     : after;
             },
             CancellationToken.None

@@ -71,8 +71,11 @@ public sealed class SharedConnectionSlot : IDisposable
 
         try
         {
-            while (!await _lease.TryAcquireAsync(cancellationToken)
-                .WaitAsync(MailLease.DatabaseTimeout, _time, cancellationToken))
+            while (
+                !await _lease
+                    .TryAcquireAsync(cancellationToken)
+                    .WaitAsync(MailLease.DatabaseTimeout, _time, cancellationToken)
+            )
             {
                 _signals.Publish(SignalName);
                 await Task.Delay(s_pollInterval, _time, cancellationToken);

@@ -55,8 +55,8 @@ internal sealed partial class SqliteScrubber(
         var pause = _logPause;
         try
         {
-            var needsRebuild = isRebuild
-                || await runs.FindLastRunAsync(StorageScrubJob.JobName, cancellationToken) is null;
+            var needsRebuild =
+                isRebuild || await runs.FindLastRunAsync(StorageScrubJob.JobName, cancellationToken) is null;
             pause = needsRebuild ? _rebuildPause : _logPause;
             if (pause.IsActive || !await TryDeleteCopiesAsync(cancellationToken))
             {

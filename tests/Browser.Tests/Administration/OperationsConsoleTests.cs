@@ -94,7 +94,16 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
             Translatable("The database was the cause: they waited for it {percent}% of the time.", 98)
         );
         const string Route = "POST /api/campaigns/{slug}/certificates/{certificateId}/transfer";
-        var past = new FindingPeriod("slow", slow.Subject, slow.Level, slow.Message, Route, now.AddHours(-1), now, true);
+        var past = new FindingPeriod(
+            "slow",
+            slow.Subject,
+            slow.Level,
+            slow.Message,
+            Route,
+            now.AddHours(-1),
+            now,
+            true
+        );
         await storage.GetRequiredService<FindingPeriodStore>().SaveAsync([past], Cancellation);
 
         await using var desk = await ConsoleBrowser.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");

@@ -95,7 +95,9 @@ public sealed class PermitBatchWriterTests
         var command = new EnterPermit(s_entry, ImportId: Guid.NewGuid(), ImportSize: 150);
         cluster.Services.GetRequiredService<BulkWriteSize>().RecordScan();
 
-        await writer.EnterAsync(Enumerable.Range(100_001, 150).Select(number => (ManualPermits.GetKey(number), command)));
+        await writer.EnterAsync(
+            Enumerable.Range(100_001, 150).Select(number => (ManualPermits.GetKey(number), command))
+        );
 
         // Each transaction has its own etag.
         var sizes = await cluster

@@ -22,7 +22,10 @@ public sealed class FindingLedgerTests
 
         var outage = Assert.Single(_ledger.ListUnsaved(withLasting: false));
 
-        Assert.Equal(("storage", 1, 3, true), (outage.Subject, outage.StartedAt.Minute, outage.SeenAt.Minute, outage.HasEnded));
+        Assert.Equal(
+            ("storage", 1, 3, true),
+            (outage.Subject, outage.StartedAt.Minute, outage.SeenAt.Minute, outage.HasEnded)
+        );
         _ledger.MarkSaved([outage]);
         Assert.Empty(_ledger.ListUnsaved(withLasting: false));
         Assert.Equal(s_start, Assert.Single(_ledger.ListUnsaved(withLasting: true)).StartedAt);

@@ -19,7 +19,9 @@ public sealed class ClusterStatusTests
         using var created = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation);
         var reader = await SaveAsync(client, "save-reader", new { name = "Gate", enable_tallying = true });
         var ticket = new { data = new { name = "Ada" } };
-        var tickets = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => SaveAsync(client, "save-certificate", ticket)));
+        var tickets = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => SaveAsync(client, "save-certificate", ticket))
+        );
         await ScanAsync(api, reader, tickets[0]);
         api.Services.DetectSlowRequests();
 

@@ -18,8 +18,7 @@ internal static class LargeFiles
         {
             var random = new Random(number);
             var surname = CreateWord(random, length: 9);
-            yield return Array.ConvertAll(header, column =>
-                column switch
+            yield return Array.ConvertAll(header, column => column switch
                 {
                     "Last name" => surname,
                     "First name" => CreateWord(random, length: 6),
@@ -30,8 +29,7 @@ internal static class LargeFiles
                     "First day" => "2026-01-01",
                     "Last day" => $"2036-{1 + (number % 12):D2}-28",
                     _ => CreateWord(random, remarkLength),
-                }
-            );
+                });
         }
     }
 
@@ -49,7 +47,12 @@ internal static class LargeFiles
             foreach (var number in numbers)
             {
                 var lines = (number == 1 ? rows : []).Select(row => $"<row>{string.Concat(row.Select(ToCell))}</row>");
-                Write($"xl/worksheets/{number}.xml", "worksheet", Spreadsheet, ["<sheetData>", .. lines, "</sheetData>"]);
+                Write(
+                    $"xl/worksheets/{number}.xml",
+                    "worksheet",
+                    Spreadsheet,
+                    ["<sheetData>", .. lines, "</sheetData>"]
+                );
             }
 
             Write("xl/sharedStrings.xml", "sst", Spreadsheet, strings.Keys.Select(text => $"<si><t>{text}</t></si>"));

@@ -8,8 +8,7 @@ public sealed class LargestImportTests
     private const int MaxRows = 100_000;
 
     [Fact]
-    public Task MembersCsv_Imports_Again_AndThenOneRow() =>
-        ImportTwiceAndOneMoreAsync("members", isWorkbook: false);
+    public Task MembersCsv_Imports_Again_AndThenOneRow() => ImportTwiceAndOneMoreAsync("members", isWorkbook: false);
 
     [Fact]
     public Task MembersWorkbook_Imports_Again_AndThenOneRow() =>
@@ -24,8 +23,7 @@ public sealed class LargestImportTests
         ImportTwiceAndOneMoreAsync("attendees", isWorkbook: true);
 
     [Fact]
-    public Task PermitsCsv_Imports_Again_AndThenOneRow() =>
-        ImportTwiceAndOneMoreAsync("permits", isWorkbook: false);
+    public Task PermitsCsv_Imports_Again_AndThenOneRow() => ImportTwiceAndOneMoreAsync("permits", isWorkbook: false);
 
     [Fact]
     public Task PermitsWorkbook_Imports_Again_AndThenOneRow() =>

@@ -30,8 +30,7 @@ public sealed class SmallServer : IAsyncDisposable
         return new((int)response.StatusCode, Encoding.UTF8.GetString(body));
     }
 
-    internal Task<LimitReply> PostAsync(string path, object body) =>
-        SendAsync(HttpMethod.Post, path, ToJson(body));
+    internal Task<LimitReply> PostAsync(string path, object body) => SendAsync(HttpMethod.Post, path, ToJson(body));
 
     internal Task<LimitReply> PutAsync(string path, object body) => SendAsync(HttpMethod.Put, path, ToJson(body));
 

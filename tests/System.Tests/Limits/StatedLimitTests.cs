@@ -63,13 +63,11 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
         });
 
     [Fact]
-    public Task SyncScans_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(10_000, 40_000, "10000 items", SyncAsync);
+    public Task SyncScans_WorksBelow_AndIsNamedAbove() => TryAsync(10_000, 40_000, "10000 items", SyncAsync);
 
     [Fact]
     public Task Sessions_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(99, 999, "10000", async (server, days) =>
-            await server.PostAsync(
+        TryAsync(99, 999, "10000", async (server, days) => await server.PostAsync(
                 $"{await server.CreateEventAsync()}/sessions",
                 new
                 {
@@ -78,15 +76,17 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
                     slotMinutes = 5,
                     repeat = $"FREQ=DAILY;COUNT={days}",
                 }
-            )
-        );
+            ));
 
     [Fact]
     public Task MemberList_WorksBelow_AndIsNamedAbove() =>
         TryAsync(200_000, 400_000, "200000 items", (server, count) =>
             server.PostAsync(
                 "/print/is_union_member",
-                new { users = Enumerable.Range(1, count).Select(n => new { username = $"M{n}", union_number = $"U{n}" }) }
+                new
+                {
+                    users = Enumerable.Range(1, count).Select(n => new { username = $"M{n}", union_number = $"U{n}" }),
+                }
             )
         );
 
@@ -98,9 +98,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task PrintPicture_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(8_300, 16_000, "too many pixels", (server, side) =>
-            PrintAsync(server, "a.png", CreatePng(side))
-        );
+        TryAsync(8_300, 16_000, "too many pixels", (server, side) => PrintAsync(server, "a.png", CreatePng(side)));
 
     [Fact]
     public Task LogoPixels_WorksBelow_AndIsNamedAbove() =>
@@ -120,19 +118,30 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task MessageUsers_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(100_000, 150_000, "100000", (server, count) =>
-            server.PostAsync("/api/notifications", new { users = ListUsers(count), summary = "Hello", origin = "test" })
-        );
+        TryAsync(100_000, 150_000, "100000", (server, count) => server.PostAsync(
+                "/api/notifications",
+                new
+                {
+                    users = ListUsers(count),
+                    summary = "Hello",
+                    origin = "test",
+                }
+            ));
 
     [Fact]
     public Task MessageBytes_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(1_000, 500_000, "20971520 bytes", (server, count) =>
-            server.PostAsync("/api/notifications", new { users = ListUsers(count), summary = "Hello", origin = "test" })
-        );
+        TryAsync(1_000, 500_000, "20971520 bytes", (server, count) => server.PostAsync(
+                "/api/notifications",
+                new
+                {
+                    users = ListUsers(count),
+                    summary = "Hello",
+                    origin = "test",
+                }
+            ));
 
     [Fact]
-    public Task DossierBytes_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(63, 200, "67108864 bytes", SaveDossierAsync);
+    public Task DossierBytes_WorksBelow_AndIsNamedAbove() => TryAsync(63, 200, "67108864 bytes", SaveDossierAsync);
 
     /// <param name="refusal">The words with which the refusal names the limit, without commas.</param>
     private async Task TryAsync(int below, int above, string refusal, Func<SmallServer, int, Task<LimitReply>> send)
@@ -165,16 +174,37 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
         var batch = tickets.Take(10_000).Select(id => new { id, data = new { name = "Ada" } });
         (await server.PostAsync($"{path}/certificates/batch", batch)).ShouldSucceed();
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
-        var events = tickets.Select(id => new { certificate = id, @event = Guid.NewGuid(), timestamp = now });
+        var events = tickets.Select(id => new
+        {
+            certificate = id,
+            @event = Guid.NewGuid(),
+            timestamp = now,
+        });
         var uuid = ((string)reader.Json["url"]!).Split('/')[^1];
-        return await server.PostAsync($"/pointage/?uuid={uuid}", new { now, since = "", events });
+        return await server.PostAsync(
+            $"/pointage/?uuid={uuid}",
+            new
+            {
+                now,
+                since = "",
+                events,
+            }
+        );
     }
 
     private static async Task<LimitReply> PrintAsync(SmallServer server, string filename, byte[] file)
     {
         var number = Guid.NewGuid().ToString("N");
         (await server.PostAsync("/api/print/members", new { surname = "Ada", unionNumber = number })).ShouldSucceed();
-        var registered = await server.PostAsync("/print/file", new { surname = "Ada", number, filename });
+        var registered = await server.PostAsync(
+            "/print/file",
+            new
+            {
+                surname = "Ada",
+                number,
+                filename,
+            }
+        );
         var path = $"/api/print/files/{registered.ShouldSucceed().Json["pin"]}/document";
         return await server.SendAsync(HttpMethod.Put, path, new ByteArrayContent(file));
     }
@@ -195,7 +225,13 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
             new
             {
                 ds_key = "1-2",
-                metadata = new { state = "initiated", procedure_id = 1, created_at = now, updated_at = now },
+                metadata = new
+                {
+                    state = "initiated",
+                    procedure_id = 1,
+                    created_at = now,
+                    updated_at = now,
+                },
                 ds_data = new { id = 2, commentaires = Enumerable.Repeat(comment, megabytes * 100) },
             }
         );

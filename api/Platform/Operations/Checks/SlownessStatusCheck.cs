@@ -22,7 +22,12 @@ internal sealed class SlownessStatusCheck() : StatusCheck(order: 160)
             var finding = Findings.Create(
                 StatusSubjects.Requests,
                 FindingLevel.Warning,
-                Translatable("{number} requests were slow, and took up to {seconds} s. {cause}", slowness.Count, seconds, cause),
+                Translatable(
+                    "{number} requests were slow, and took up to {seconds} s. {cause}",
+                    slowness.Count,
+                    seconds,
+                    cause
+                ),
                 remedy,
                 status.IsStandalone ? operations : $"{process.Name}: {operations}"
             );

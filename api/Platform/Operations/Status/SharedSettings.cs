@@ -79,7 +79,11 @@ internal sealed class SharedSettings
             process.Role is ProcessRole.Silo
                 ? Translatable("The silo {process} lacks {settings}.", process.Name, settings)
                 : Translatable("The API process {process} lacks {settings}.", process.Name, settings),
-            Translatable("Copy these settings from the configuration of {other}, and restart {process}.", holder.Name, process.Name)
+            Translatable(
+                "Copy these settings from the configuration of {other}, and restart {process}.",
+                holder.Name,
+                process.Name
+            )
         );
     }
 

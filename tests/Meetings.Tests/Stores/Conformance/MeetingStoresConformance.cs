@@ -328,17 +328,15 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Equal(1, await SaveAsync(meeting with { Closed = now }, anna));
 
         ValueTask<int> SaveAsync(StoredMeeting stored, params MeetingHost[] hosts) =>
-            WriteAsync(
-                [
-                    MeetingList.Save(id, stored, TimeZoneInfo.Utc),
-                    Storage.GetService<AppointmentStore>().Save(id, new(hosts, "M", 1, 0, null, null)),
-                    Storage.GetService<InvitationLog>().Save(id, [link], [link]),
-                    Storage.GetService<MeetingRecordIndex>().Replace(id, [MeetingRecord.ForLink(id, link)]),
-                    .. Storage
-                        .GetService<OccurrenceStore>()
-                        .Save(id, [new(1, now, "visio", MeetingOutcome.HostDidNotCome, MeetingOutcome.HostDidNotCome)]),
-                ]
-            );
+            WriteAsync([
+                MeetingList.Save(id, stored, TimeZoneInfo.Utc),
+                Storage.GetService<AppointmentStore>().Save(id, new(hosts, "M", 1, 0, null, null)),
+                Storage.GetService<InvitationLog>().Save(id, [link], [link]),
+                Storage.GetService<MeetingRecordIndex>().Replace(id, [MeetingRecord.ForLink(id, link)]),
+                .. Storage
+                    .GetService<OccurrenceStore>()
+                    .Save(id, [new(1, now, "visio", MeetingOutcome.HostDidNotCome, MeetingOutcome.HostDidNotCome)]),
+            ]);
     }
 
     private ValueTask<int> WriteAsync(params SqlStatement[] statements) =>

@@ -72,7 +72,11 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
 
         var periods = await store.ListAsync(Cancellation);
         Assert.Equal(
-            [(AtMinute(70), AtMinute(70), false), (AtMinute(50), AtMinute(55), true), (AtMinute(0), AtMinute(40), true)],
+            [
+                (AtMinute(70), AtMinute(70), false),
+                (AtMinute(50), AtMinute(55), true),
+                (AtMinute(0), AtMinute(40), true),
+            ],
             periods.Select(period => (period.StartedAt, period.SeenAt, period.HasEnded))
         );
         Assert.Equal("Stockage", periods[0].Message.Fr);

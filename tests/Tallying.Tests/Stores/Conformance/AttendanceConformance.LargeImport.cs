@@ -79,8 +79,16 @@ public abstract partial class AttendanceConformance<THarness>
             Create("Grace Hopper"),
             Create("Alan Turing", new TextPair("reference", "42")),
             Create("Mary Somerville", new TextPair("Member", "00731")),
-            Create("") with { Booking = BookingRules.Create(s_secret, "9001", "", "") },
-            Create("Katherine Jonson") with { Revoked = true, Erased = true, Data = [] },
+            Create("") with
+            {
+                Booking = BookingRules.Create(s_secret, "9001", "", ""),
+            },
+            Create("Katherine Jonson") with
+            {
+                Revoked = true,
+                Erased = true,
+                Data = [],
+            },
         ];
         await Task.WhenAll(others.Select(SaveTicketAsync));
         await UpdateIndexAsync(Index);

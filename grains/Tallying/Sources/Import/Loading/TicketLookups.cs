@@ -126,9 +126,7 @@ public sealed class TicketLookups
         }
 
         // Whether a stored format is meant depends on all other identifiers. See CellFormats.
-        if (
-            HasFormats(AttendeeFields.TicketNumber, numbers) || HasFormats(AttendeeFields.BookingReference, references)
-        )
+        if (HasFormats(AttendeeFields.TicketNumber, numbers) || HasFormats(AttendeeFields.BookingReference, references))
         {
             WholeSessions.UnionWith(plan.Rows.Select(row => row.SessionId));
         }
