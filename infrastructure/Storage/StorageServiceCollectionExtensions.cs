@@ -138,6 +138,7 @@ public static partial class StorageServiceCollectionExtensions
 
     private static IServiceCollection AddSharedStores(this IServiceCollection services) =>
         services
+            .AddSingleton(provider => provider.GetRequiredService<Tables>().DatabaseWaits)
             .AddSingleton(provider => provider.GetRequiredService<Tables>().Signals)
             .AddSingleton<BulkWriteSize>()
             .AddSingleton<TokenStore>()

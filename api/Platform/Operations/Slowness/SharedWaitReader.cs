@@ -4,15 +4,20 @@ namespace Actors.Api.Operations;
 
 /// <summary>Gathers the shared <see cref="DatabaseWaits"/> of this process and of all silos.</summary>
 /// <remarks>It does not use the database, which may still be blocked.</remarks>
-internal sealed class SharedWaitReader(Tables tables, IGrainFactory grains, TimeProvider time)
+internal sealed class SharedWaitReader(
+    DatabaseWaits localWaits,
+    ConnectionStringsOptions connections,
+    IGrainFactory grains,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(3);
 
     /// <param name="after">The time on the monotonic clock before which waits are of no interest.</param>
     public async Task<SharedWaits> ReadAsync(TimeSpan after, CancellationToken cancellationToken)
     {
-        var periods = tables.DatabaseWaits.ListShared(after);
-        if (!tables.IsPostgres)
+        var periods = localWaits.ListShared(after);
+        if (connections.Actors is null)
         {
             return new SharedWaits(periods, IsIncomplete: false);
         }
