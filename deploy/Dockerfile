@@ -69,7 +69,7 @@ WORKDIR /opt/actors
 USER 1654:1654
 # Without PGGSSENCMODE, Npgsql looks for Kerberos, which the base image lacks, and prints an error.
 ENV PATH=/opt/actors:$PATH HOME=/tmp Data__Path=/data PGGSSENCMODE=disable
-# By default, glibc keeps freed memory in up to eight arenas per core (bench/reports/memory.md).
+# By default, glibc keeps freed memory in up to eight arenas per core (docs/reference/performance.md).
 ENV MALLOC_ARENA_MAX=2
 
 FROM programs AS silo

@@ -146,29 +146,10 @@
       href: reference/scanner-snapshot.md
     - name: Reader protocol
       href: reference/reader-protocol.md
+    - name: Performance
+      href: reference/performance.md
     - name: Benchmarks
       href: ../bench/README.md
-      items:
-        - href: ../bench/reports/attendees.md
-        - href: ../bench/reports/cluster.md
-        - href: ../bench/reports/console.md
-        - href: ../bench/reports/gossip.md
-        - href: ../bench/reports/meetings.md
-        - href: ../bench/reports/memory.md
-        - href: ../bench/reports/notifications.md
-        - href: ../bench/reports/old-records.md
-        - href: ../bench/reports/permits.md
-        - href: ../bench/reports/phones.md
-        - href: ../bench/reports/pretix.md
-        - href: ../bench/reports/printing.md
-        - href: ../bench/reports/push.md
-        - href: ../bench/reports/rehearsal.md
-        - href: ../bench/reports/reports.md
-        - href: ../bench/reports/scale-out.md
-        - href: ../bench/reports/scanner.md
-        - href: ../bench/reports/screen.md
-        - href: ../bench/reports/sign-ups.md
-        - href: ../bench/reports/tallying.md
 - name: Contribute
   items:
     - name: Contributing
