@@ -31,7 +31,7 @@ public static class SmtpReplies
         (MailFault.MailboxFull, Pattern(@"^550 5\.2\.251 |^554 5\.2\.[02] .*Submission\.Exception:QuotaExceeded")),
         (MailFault.Sender, Pattern(@"^550 5\.2\.252 ")),
         (MailFault.AccountBlocked, Pattern(@"^550 5\.(2\.25[345]|7\.70[58]) |^550 5\.1\.8 .*bad outbound")),
-        (MailFault.AccountBlocked, Pattern(@"^550 5\.7\.0 .*(suspended|sending denied)")),
+        (MailFault.AccountBlocked, Pattern(@"^550 5\.7\.0 .*(relay.*suspended|sending denied)")),
         (MailFault.RateLimit, Pattern(@"^450 4\.2\.1 peak smtp relay|^421 4\.4\.2 message submission rate")),
     ];
 

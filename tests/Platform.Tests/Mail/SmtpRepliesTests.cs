@@ -58,6 +58,7 @@ public sealed class SmtpRepliesTests
     [InlineData(SmtpStage.Content, 550, "5.2.253 Sender throttled due to continuous errors.", MailFault.AccountBlocked)]
     [InlineData(SmtpStage.Sender, 550, "5.1.8 Access denied, bad outbound sender", MailFault.AccountBlocked)]
     [InlineData(SmtpStage.Sender, 550, "5.7.0 Mail relay temporarily suspended due to abuse", MailFault.AccountBlocked)]
+    [InlineData(SmtpStage.Recipient, 550, "5.7.0 Recipient address rejected: Account suspended", MailFault.Unclear)]
     [InlineData(SmtpStage.Content, 550, "5.7.30 This message didn't pass DKIM authentication.", MailFault.Sender)]
     [InlineData(SmtpStage.Content, 450, "4.2.1 Peak SMTP relay limit exceeded for customer.", MailFault.RateLimit)]
     [InlineData(SmtpStage.Sender, 421, "4.4.2 Message submission rate has exceeded the limit", MailFault.RateLimit)]
