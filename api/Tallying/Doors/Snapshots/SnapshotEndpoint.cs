@@ -13,7 +13,7 @@ internal static class SnapshotEndpoint
     private static readonly TimeSpan s_downloadTimeout = TimeSpan.FromMinutes(15);
 
     public static void MapSnapshot(this IEndpointRouteBuilder pages) =>
-        pages.MapGet("/pointage/snapshot", DownloadAsync).ExcludeFromDescription();
+        pages.MapGet("/pointage/snapshot", DownloadAsync).AsLongRunning().ExcludeFromDescription();
 
     private static async Task<IResult> DownloadAsync(
         HttpContext http,
