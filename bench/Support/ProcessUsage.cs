@@ -45,5 +45,6 @@ internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long By
         return line is null ? 0 : long.Parse(line.AsSpan(label.Length), CultureInfo.InvariantCulture);
     }
 
+    [StructLayout(LayoutKind.Sequential)]
     private readonly record struct TimeSpec(long Seconds, long Nanoseconds);
 }

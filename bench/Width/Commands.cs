@@ -60,6 +60,7 @@ internal static class Commands
         using var limit = new MemoryLimit(Installation.MemoryMegabytes);
         var start = new ProcessStartInfo("sh", ["-c", Script, "sh", .. limit.Launcher, "dotnet", .. arguments])
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

@@ -9,7 +9,7 @@ internal sealed class Floor(string name, Func<Task<double>> measureAsync)
     private const int Rows = 50_000;
     private const int Requests = 5_000;
 
-    private readonly Lazy<Task<double>> _milliseconds = new(measureAsync);
+    private double? _milliseconds;
 
     /// <summary>A request that Actors answers without any work.</summary>
     public static Floor Request { get; } = new("request", MeasureRequestAsync);
@@ -26,7 +26,11 @@ internal sealed class Floor(string name, Func<Task<double>> measureAsync)
 
     public string Name => name;
 
-    public Task<double> GetMillisecondsAsync() => _milliseconds.Value;
+    public async Task<double> GetMillisecondsAsync()
+    {
+        _milliseconds ??= await measureAsync();
+        return _milliseconds.Value;
+    }
 
     private static async Task<double> MeasureRequestAsync()
     {

@@ -1,6 +1,9 @@
+using System.Runtime.InteropServices;
+
 namespace Actors.Storage;
 
 /// <summary>A period on the monotonic clock of this process.</summary>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct WaitPeriod(TimeSpan Start, TimeSpan End)
 {
     public TimeSpan Length => End - Start;
