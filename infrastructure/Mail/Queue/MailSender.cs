@@ -181,7 +181,7 @@ internal sealed partial class MailSender(
 
         // A correction must not overtake the email that it corrects.
         var recipient = mail.Id.Split('>')[^1];
-        var previous = run.Attempts.FindLast(attempt => attempt.Recipient == recipient)?.Result ?? Task.CompletedTask;
+        var previous = run.Attempts.FindLast(attempt => attempt.Recipient == recipient)?.Result;
         connection.IsBusy = true;
         run.Attempts.Add(new(connection, recipient, AttemptAsync(connection, turn, mail, previous, run.AbortToken)));
         run.Count++;
@@ -227,14 +227,16 @@ internal sealed partial class MailSender(
         MailConnection connection,
         MailTurn turn,
         QueuedMail mail,
-        Task previous,
+        Task? previous,
         CancellationToken cancellationToken
     )
     {
         var result = await _claims.KeepWhileAsync(mail, async () =>
         {
-            await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return await delivery.AttemptAsync(connection.Session, turn.Server, mail, cancellationToken);
+            var current = previous is null ? mail : await ReadAfterAsync(previous, mail.Id, cancellationToken);
+            return current is { State: MailState.Queued }
+                ? await delivery.AttemptAsync(connection.Session, turn.Server, current, cancellationToken)
+                : null;
         });
         if (connection.IsOneTooMany)
         {
@@ -250,6 +252,13 @@ internal sealed partial class MailSender(
         await _claims.SettleAsync(mail, result, turn.State.Blames(mail, result));
         await throttle.RecordAsync(turn, mail, result);
         return result;
+    }
+
+    /// <summary>An email can be erased or recalled while it waits for another attempt.</summary>
+    private async Task<QueuedMail?> ReadAfterAsync(Task previous, string id, CancellationToken cancellationToken)
+    {
+        await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await store.ReadAsync(id, cancellationToken);
     }
 
     private async Task WaitForSignalAsync(TimeSpan timeout, CancellationToken cancellationToken)

@@ -44,6 +44,25 @@ public sealed class MailConnectionTests
     }
 
     [Fact]
+    public async Task Email_RecalledWhileItWaitsForTheOneBefore_IsNotSent()
+    {
+        await using var server = await StartServerAsync();
+        await QueueAsync("earlier", count: 10);
+        foreach (var name in (string[])["first", "second"])
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            await Outbox.Queue.EnqueueAsync(new(name, [new("ada@example.org")], name, "Hi"), Cancellation);
+        }
+
+        var reviewer = new RecallingReviewer(Outbox.Store);
+        Outbox.Reviewers.Add(reviewer);
+
+        await Outbox.SendDueAsync(CreateOptions(server));
+
+        Assert.Equal(["first"], reviewer.Subjects);
+    }
+
+    [Fact]
     public async Task DirectEmail_WhileTheQueueKeepsThreeConnections_TakesThePlaceOfOne()
     {
         await using var server = await StartServerAsync();
@@ -213,6 +232,26 @@ public sealed class MailConnectionTests
         foreach (var name in Enumerable.Range(0, count).Select(number => $"{prefix}{number}"))
         {
             await Outbox.Queue.EnqueueAsync(new(name, [new($"{name}@example.org")], "Hi", "Hi"), Cancellation);
+        }
+    }
+
+    /// <summary>Holds the first email to Ada until the second is claimed, and then recalls the second.</summary>
+    private sealed class RecallingReviewer(MailStore store) : IMailReviewer
+    {
+        public List<string> Subjects { get; } = [];
+
+        public bool CanReview(string mailId) => !mailId.StartsWith("earlier", StringComparison.Ordinal);
+
+        public async Task<OutgoingMail?> ReviewAsync(WaitingMail waiting, CancellationToken cancellationToken)
+        {
+            Subjects.Add(waiting.Mail.Subject);
+            var secondId = waiting.RowId.Replace("first", "second", StringComparison.Ordinal);
+            await Poll.UntilAsync(
+                async () => await store.ReadAsync(secondId, cancellationToken) is not { Tries: 0 },
+                cancellationToken
+            );
+            await store.RecallAsync([secondId], cancellationToken);
+            return waiting.Mail;
         }
     }
 }
