@@ -6,6 +6,8 @@
   href: comparisons.md
 - name: Connect a citizen portal
   href: how-to/portal.md
+- name: Migrate from print-api or work-in-france
+  href: how-to/migrate.md
 - name: Events
   items:
     - name: Organise an event

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration;
 namespace Actors.Printing;
 
 /// <summary>
-/// Settings for printing. The uppercase keys keep their names from print-api (docs/how-to/printing-api.md).
+/// Settings for printing. The uppercase keys keep their names from print-api (docs/how-to/migrate.md).
 /// </summary>
 public sealed class PrintingOptions : ISettings
 {
