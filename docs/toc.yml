@@ -130,6 +130,8 @@
       href: reference/settings.md
     - name: Limits
       href: reference/limits.md
+    - name: Check-in rules and figures
+      href: reference/check-in.md
     - name: How imports read cells
       href: reference/import-cells.md
     - name: History entries

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Attendees;
 /// The SQL expressions for an <see cref="AttendeeFilter"/>. The query must alias <c>tally_attendee</c> as <c>a</c>, and
 /// pass <see cref="Parameters"/>.
 /// </summary>
-/// <remarks>These conditions define the figures that docs/how-to/tallying.md explains.</remarks>
+/// <remarks>These conditions define the figures that docs/reference/check-in.md explains.</remarks>
 internal sealed class AttendeeFilterSql
 {
     /// <summary>The condition that the ticket is neither revoked nor blocked. Only such a ticket is expected.</summary>
