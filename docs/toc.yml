@@ -68,6 +68,8 @@
       href: how-to/notifications-api.md
     - name: Permits
       href: how-to/permits.md
+    - name: Dossiers
+      href: how-to/dossiers.md
     - name: Permits with the API
       href: how-to/permits-api.md
     - name: Reports
@@ -142,6 +144,8 @@
       href: reference/personal-data.md
     - name: Hubs of the modules
       href: reference/module-hubs.md
+    - name: Rules of permits and dossiers
+      href: reference/permits.md
     - name: Templates of permit emails
       href: reference/mail-templates.md
     - name: Glossary
