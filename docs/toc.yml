@@ -150,6 +150,8 @@
       href: reference/mail-templates.md
     - name: Glossary
       href: reference/glossary.md
+    - name: Rules of entry, sessions and sign-up
+      href: reference/entry-and-sessions.md
     - name: Scanner snapshot
       href: reference/scanner-snapshot.md
     - name: Reader protocol
