@@ -134,6 +134,10 @@
       href: reference/limits.md
     - name: Check-in rules and figures
       href: reference/check-in.md
+    - name: Operations
+      href: reference/operations.md
+    - name: Backups, restores and failovers
+      href: reference/backups.md
     - name: How imports read cells
       href: reference/import-cells.md
     - name: History entries

@@ -149,7 +149,7 @@ internal sealed class CentreWorld(AdviceCentre setup) : World(setup.FirstStart.A
             HasQueuedEmails: Mail.IsDown
         );
 
-    /// <remarks>Follows "What stays withdrawn" in <c>docs/operate/backup.md</c>.</remarks>
+    /// <remarks>Follows "What stays withdrawn" in <c>docs/reference/backups.md</c>.</remarks>
     public override void OnRestored()
     {
         // "Changes after the backup are lost", and so is a conference's move to another server of the pool.

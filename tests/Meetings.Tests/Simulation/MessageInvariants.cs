@@ -74,7 +74,7 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
             return;
         }
 
-        // "Emails and webhooks that were queued are sent again" (docs/operate/backup.md), and later ones are lost.
+        // "Emails and webhooks that were queued are sent again" (docs/reference/backups.md), and later ones are lost.
         if (world.HasRestoredQueue || (world.RestoredAt is not null && link is null))
         {
             return;

@@ -62,7 +62,7 @@ internal abstract class ModuleFacts
 
     /// <summary>
     /// The tables and grain states (<c>state:name</c>) that no withdrawal of a restore reads, separated by white space.
-    /// If staff or users can take something back in one of them, say so under "Not kept" in docs/operate/backup.md.
+    /// If staff or users can take something back in one, say so under "Not kept" in docs/reference/backups.md.
     /// </summary>
     public virtual string StorageWithoutWithdrawals => "";
 

@@ -23,7 +23,7 @@ internal sealed class PastTotals(World world)
     /// <summary>Allows the current step to change the totals of the day of a time.</summary>
     public void MayCorrect(DateTimeOffset time) => _corrected.Add(world.GetDay(time));
 
-    /// <summary>Allows a correction that a restore repeats, as docs/operate/backup.md lists them.</summary>
+    /// <summary>Allows a correction that a restore repeats, as docs/reference/backups.md lists them.</summary>
     public void MayWithdraw(params DateOnly[] days)
     {
         _corrected.UnionWith(days);
