@@ -112,7 +112,10 @@ public sealed class PermitOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> SystemSenders { get; set; } = [];
 
-    /// <summary>If set, fixes the period of <see cref="PermitRetention.Lookups"/>.</summary>
+    /// <summary>
+    /// How long the log of permit checks is kept. If set, it overrides the period chosen in the console. Default: 90
+    /// days.
+    /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepLookups { get; set; } = PermitRetention.Lookups.Default;
 

@@ -23,7 +23,10 @@ public sealed class PrintingOptions : ISettings
     [Range(1, 10_000), ConfigurationKeyName("MAX_PAGE_COUNT")]
     public int MaxPageCount { get; set; } = 50;
 
-    /// <summary>How long a file and its PIN are kept, in hours. Default: 168, a week.</summary>
+    /// <summary>
+    /// How long a file and its PIN are kept, in hours. If set, it overrides the period chosen in the console. Default:
+    /// 168, a week.
+    /// </summary>
     [Range(1, 100_000), ConfigurationKeyName("STORAGE_TIME")]
     public int StorageTime { get; set; } = 168;
 
@@ -96,8 +99,8 @@ public sealed class PrintingOptions : ISettings
     public string Prefix { get; set; } = "/print";
 
     /// <summary>
-    /// The monthly sheet quota for members without an individual limit. Months follow Public:TimeZone.
-    /// Default: unlimited.
+    /// The monthly sheet quota for members who have no limit of their own or of their group. A general limit that is
+    /// set in the console overrides it. Months follow Public:TimeZone. Default: unlimited.
     /// </summary>
     [Range(1, 1_000_000)]
     public int? MonthlySheets { get; set; }

@@ -21,13 +21,16 @@ public sealed class PublicOptions : ISettings
     public string? TimeZone { get; set; }
 
     /// <summary>
-    /// The language of emails, reports and pages for which no language was requested, such as <c>en</c>. It
-    /// overrides the console, so read <see cref="Organisations.OrganisationProfile.DefaultLanguage"/>. Default: none.
+    /// The language of emails, reports and pages for which no language was requested, such as <c>en</c>. It overrides
+    /// the console. Default: none.
     /// </summary>
+    /// <remarks>The language in effect is <see cref="Organisations.OrganisationProfile.DefaultLanguage"/>.</remarks>
     [NotSecret]
     public string? Language { get; set; }
 
-    /// <summary>The URL of the organisation's privacy notice, to which the public pages link. Default: none.</summary>
+    /// <summary>
+    /// The URL of the organisation's privacy notice, to which public pages and emails link. Default: none.
+    /// </summary>
     [NotSecret]
     public Uri? PrivacyUrl { get; set; }
 

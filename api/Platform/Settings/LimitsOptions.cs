@@ -17,13 +17,15 @@ public sealed class LimitsOptions : ISettings
     public int Misses { get; set; } = 30;
 
     /// <summary>
-    /// How many attendance lists, sheets of tickets and data-subject exports a token or user may download in ten
-    /// minutes. Default: 120.
+    /// How many attendance lists, registers, sheets of tickets, lists of permits and data-subject exports a token or
+    /// user may download in ten minutes. Default: 120.
     /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Exports { get; set; } = 120;
 
-    /// <summary>How often a token or user may request ticket emails in ten minutes. Default: 600.</summary>
+    /// <summary>
+    /// How often a token or user may request ticket emails or messages to attendees in ten minutes. Default: 600.
+    /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Mailings { get; set; } = 600;
 

@@ -14,7 +14,10 @@ public sealed class WebhookOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> InternalHosts { get; set; } = [];
 
-    /// <summary>How long events are kept, delivered or not. Default: 30 days.</summary>
+    /// <summary>
+    /// How long events are kept, delivered or not. If set, it overrides the period chosen in the console. Default: 30
+    /// days.
+    /// </summary>
     [Range(typeof(TimeSpan), "2.00:00:00", "3650.00:00:00")]
     public TimeSpan Retention { get; set; } = TimeSpan.FromDays(30);
 

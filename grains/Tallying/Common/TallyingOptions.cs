@@ -47,7 +47,10 @@ public sealed class TallyingOptions : ISettings
     [Range(0, 100_000)]
     public int MaxWalkInMailsPerReader { get; set; } = 500;
 
-    /// <summary>How long scans are kept in the scan log. Default: 365 days.</summary>
+    /// <summary>
+    /// How long scans are kept in the scan log. If set, it overrides the period chosen in the console. Default: 365
+    /// days.
+    /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00")]
     public TimeSpan LogRetention { get; set; } = TimeSpan.FromDays(365);
 }
