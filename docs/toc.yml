@@ -130,6 +130,8 @@
       href: reference/api.md
     - name: Settings
       href: reference/settings.md
+    - name: Roles, accounts and sign-in
+      href: reference/access.md
     - name: Limits
       href: reference/limits.md
     - name: Check-in rules and figures

@@ -194,7 +194,7 @@ internal sealed record Reinstate(Person Person) : Step<CentreWorld>
 
     protected override async Task<Outcome> RunInAsync(CentreWorld world)
     {
-        // A mistake that is corrected within a minute may leave the links as they were (docs/operate/accounts.md).
+        // A mistake that is corrected within a minute may leave the links as they were (docs/reference/access.md).
         await world.PassTimeAsync(world.Now + World.Margin);
 
         var id = world.Team[Person].Id;

@@ -253,7 +253,7 @@ internal sealed class MeetingInvariants(CentreWorld world, Dictionary<string, st
         );
 
         // The list learns within a minute that a role has expired, or that a host who was invited without the role has
-        // been deactivated (docs/operate/accounts.md). The links themselves end at once.
+        // been deactivated (docs/reference/access.md). The links themselves end at once.
         var ends = world
             .Links.Where(link => !link.EndsWithRole && world.Team.ContainsKey(link.Person))
             .Select(link => world.Team[link.Person].DeactivatedAt)
