@@ -150,6 +150,12 @@
       href: reference/personal-data.md
     - name: Hubs of the modules
       href: reference/module-hubs.md
+    - name: Printing rules
+      href: reference/printing.md
+    - name: Meeting rules
+      href: reference/meetings.md
+    - name: Notification rules
+      href: reference/notifications.md
     - name: Rules of permits and dossiers
       href: reference/permits.md
     - name: Templates of permit emails

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The response format of the <c>/bbb</c> endpoints (docs/how-to/meetings-api.md): <c>{"err":0,"data":…}</c> on
+/// The response format of the <c>/bbb</c> endpoints (docs/reference/meetings.md): <c>{"err":0,"data":…}</c> on
 /// success, and <c>{"err":1,"err_class":…,"err_desc":…,"data":null}</c> on failure.
 /// </summary>
 internal sealed class BbbEnvelope : IErrorFormat

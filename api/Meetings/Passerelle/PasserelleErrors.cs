@@ -2,7 +2,7 @@ namespace Actors.Api.Meetings;
 
 /// <summary>
 /// Adapts errors for the <c>/bbb</c> endpoints. Their clients retry after any HTTP error status, so errors that a retry
-/// cannot fix are sent with HTTP 200 (docs/how-to/meetings-api.md). Unknown resources still return 404.
+/// cannot fix are sent with HTTP 200 (docs/reference/meetings.md). Unknown resources still return 404.
 /// </summary>
 internal static class PasserelleErrors
 {

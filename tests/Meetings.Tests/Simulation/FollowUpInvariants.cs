@@ -146,7 +146,7 @@ internal sealed class FollowUpInvariants(CentreWorld world, Dictionary<string, s
     {
         var answer = guest.Answer;
 
-        // "After a guest's first four answers, at most one an hour is passed on" (docs/how-to/meetings.md).
+        // "After a guest's first four answers, at most one an hour is passed on" (docs/reference/meetings.md).
         var isDelayed = answer.Changes > 4;
         var dueAt = isDelayed ? answer.ChangedAt?.AddMinutes(62) : answer.ChangedAt;
         if (answer.EarlierEmails is not { } earlier || world.Now < dueAt || world.Now >= booking.End)

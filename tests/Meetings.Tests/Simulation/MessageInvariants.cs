@@ -65,7 +65,8 @@ internal sealed class MessageInvariants(CentreWorld world, Dictionary<string, st
         var isFirst = link?.CalendarUid is null;
         link?.CalendarUid ??= entry.Uid;
 
-        // After an outage, an invitee gets only the latest email, which can be a cancellation (docs/how-to/meetings.md).
+        // After an outage, an invitee gets only the latest email, which can be a cancellation
+        // (docs/reference/meetings.md).
         var mayBeUninformed = world.Links.Exists(held => held.MayBeUninformed && held.Person.GetEmail() == email.To);
         if ((wereDelayed || mayBeUninformed) && entry.IsCancelled && link is null)
         {

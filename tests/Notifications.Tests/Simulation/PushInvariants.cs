@@ -150,7 +150,7 @@ internal sealed class PushInvariants(TownWorld world)
 
         if (push.User is not { } user)
         {
-            // Removing a topic ends only its scheduled messages (docs/how-to/notifications.md).
+            // Removing a topic ends only its scheduled messages (docs/reference/notifications.md).
             var isTopicRemoved = message.TopicId is not null && !Ledger.HasTopic(message.TopicId);
             var isWanted = isTopicRemoved
                 ? Ledger.Subscribers.ContainsKey(key.Target)
