@@ -178,21 +178,21 @@
       href: ../CONTRIBUTING.md
     - name: Architecture
       href: architecture.md
-    - name: Design decisions
-      href: decisions.md
+    - name: Design
+      href: design.md
       items:
         - name: Tallying
-          href: ../grains/Tallying/decisions.md
+          href: ../grains/Tallying/design.md
         - name: Printing
-          href: ../grains/Printing/decisions.md
+          href: ../grains/Printing/design.md
         - name: Meetings
-          href: ../grains/Meetings/decisions.md
+          href: ../grains/Meetings/design.md
         - name: Notifications
-          href: ../grains/Notifications/decisions.md
+          href: ../grains/Notifications/design.md
         - name: Permits
-          href: ../grains/Permits/decisions.md
+          href: ../grains/Permits/design.md
         - name: Platform
-          href: ../grains/Platform/decisions.md
+          href: ../grains/Platform/design.md
     - name: Recipes
       href: contribute/recipes.md
     - name: Tests

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Actors;
 
-/// <summary>The IDs of sample records. Any process can tell them from real ones without a query (ADR 97).</summary>
+/// <summary>The IDs of sample records. Any process can tell them from real ones without a query.</summary>
 /// <remarks>An ID ends with a checksum, so a name that a person chooses, such as <c>sample-2027</c>, is real.</remarks>
 public static class SampleIds
 {

@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>The rule of a series as it was typed, in local times and a zone (ADR 150).</summary>
+/// <summary>The rule of a series as it was typed, in local times and a zone.</summary>
 /// <param name="Start">The time of day, on the first date that the rule may choose. The clocks may skip it.</param>
 /// <param name="End">The end of an occurrence that begins at <paramref name="Start"/>.</param>
 /// <param name="TimeZone">The ID of the zone.</param>

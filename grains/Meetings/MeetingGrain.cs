@@ -3,7 +3,7 @@ namespace Actors.Meetings;
 /// <summary>Owns one meeting: its definition, its personal links, its attendance and its choice of server.</summary>
 /// <remarks>
 /// A command decides on the next state with pure rules, and passes it to <see cref="CommitAsync"/>. Lists, emails and
-/// pushes then follow from the stored state in <see cref="MeetingReconciler"/>, also after a crash (ADR 181). Joins and
+/// pushes then follow from the stored state in <see cref="MeetingReconciler"/>, also after a crash. Joins and
 /// polls only store what was observed. If a write fails or conflicts, the grain deactivates, and the next call starts
 /// from what is stored.
 /// </remarks>

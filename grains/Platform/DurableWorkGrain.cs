@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>A grain whose work takes several writes, and finishes by itself after a crash (ADR 112).</summary>
+/// <summary>A grain whose work takes several writes, and finishes by itself after a crash.</summary>
 /// <remarks>
 /// A command stores what is to be done with <see cref="BeginAsync"/>. It then calls <see cref="RunStepAsync"/> if its
 /// caller needs the result, or else <see cref="ContinueInBackground"/>. Steps do not interleave with commands.

@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="IEventSessionsGrain"/>
 /// <remarks>
 /// A command stores the intent, changes the sessions in one write, and answers. A pass over the affected tickets
-/// follows. It is repeated a minute later, for the saves that had read a session before it changed (ADR 119).
+/// follows. It is repeated a minute later, for the saves that had read a session before it changed.
 /// </remarks>
 [CampaignPlacement]
 [GrainType("eventschedule")]

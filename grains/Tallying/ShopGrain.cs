@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="IShopGrain"/>
 /// <remarks>
 /// A timer works in short rounds, between which commands run. Every round can be repeated, and its cursors are stored
-/// after its effects. A reminder activates the grain again after a crash (ADR 96).
+/// after its effects. A reminder activates the grain again after a crash.
 /// </remarks>
 [CampaignPlacement]
 [GrainType("shop")]

@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// <inheritdoc cref="ISignUpGrain"/>
 /// <remarks>
 /// The grain is reentrant, so that tickets and emails delay no other sign-up. <see cref="PlaceTransactions"/> puts the
-/// decisions in order. A reminder runs only while sign-ups are unfinished. See ADR 95.
+/// decisions in order. A reminder runs only while sign-ups are unfinished.
 /// </remarks>
 [Reentrant]
 [CampaignPlacement]

@@ -1,6 +1,6 @@
 namespace Actors.Operations;
 
-/// <summary>Decides whether the date can be trusted enough to delete data by it (ADR 103).</summary>
+/// <summary>Decides whether the date can be trusted enough to delete data by it.</summary>
 /// <remarks>
 /// The database holds the last trusted time. A running process knows how much time has passed since, and doubts a date
 /// that is a week off. A starting one cannot tell a stop from a wrong clock, and accepts the length of a summer

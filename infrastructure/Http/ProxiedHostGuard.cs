@@ -7,7 +7,8 @@ namespace Actors.Http;
 /// <summary>Decides whether an untrusted host may be passed to the proxy.</summary>
 /// <remarks>
 /// The proxy resolves the name again and may pick any address, so all of them must be public. On many networks only the
-/// proxy can resolve public names, so a name that is unknown here is allowed unless it looks internal (ADR 101).
+/// proxy can resolve public names, so a name that is unknown here is allowed unless it looks internal. The proxy may
+/// still resolve such a name to an internal address, so the operator must make it refuse those.
 /// </remarks>
 internal sealed class ProxiedHostGuard(INetwork network)
 {

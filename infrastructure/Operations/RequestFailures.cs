@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Operations;
 
-/// <summary>Notices when real requests keep failing, whatever the cause (ADR 104).</summary>
+/// <summary>Notices when real requests keep failing, whatever the cause.</summary>
 /// <remarks>
 /// An operation is failing if five of its last twenty requests failed through no fault of the caller. It recovers once
 /// requests succeed again. Without requests, it is reported for a quarter of an hour.

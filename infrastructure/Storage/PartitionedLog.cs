@@ -1,6 +1,6 @@
 namespace Actors.Storage;
 
-/// <summary>SQL for the counters in <c>log_head</c> that order a log with a high write rate (ADR 69).</summary>
+/// <summary>SQL for the counters in <c>log_head</c> that order a log with a high write rate.</summary>
 /// <remarks>
 /// SQLite runs one transaction at a time, so all its partitions use <see cref="Counter"/>. On
 /// PostgreSQL, each partition has a counter of its own. It starts above that one, which a restored backup sets. Callers

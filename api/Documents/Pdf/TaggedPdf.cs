@@ -5,7 +5,12 @@ using PdfSharp.Pdf;
 
 namespace Actors.Api.Pdf;
 
-/// <summary>An accessible document that conforms to PDF/UA-1 (ADR 139). It is not thread-safe.</summary>
+/// <summary>An accessible document that conforms to PDF/UA-1. It is not thread-safe.</summary>
+/// <remarks>
+/// It has no way to draw without a tag. PDFsharp's own tagging covers only its own drawing, which cannot shape text. A
+/// page has right-to-left glyphs in visual order, because viewers reverse them on copying, and the tags have the text
+/// in reading order.
+/// </remarks>
 public sealed class TaggedPdf : IDisposable
 {
     private readonly PdfDocument _document = new() { Version = 17 };

@@ -4,8 +4,8 @@ namespace Actors.Api.Pictures;
 
 /// <summary>An uploaded JPEG, PNG or WebP file whose header has been read.</summary>
 /// <remarks>
-/// The decoders are native code, and their memory depends on the file. Open a stranger's file only in a child process
-/// (ADR 18), and check <see cref="Size"/> before decoding any file.
+/// The decoders are native code, and their memory depends on the file. Open a stranger's file only in a child
+/// process, and check <see cref="Size"/> before decoding any file.
 /// </remarks>
 public sealed class PictureFile : IDisposable
 {

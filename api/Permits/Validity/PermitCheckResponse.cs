@@ -30,7 +30,7 @@ internal sealed record PermitCheckResponse(
     /// <summary>Describes a permit that is valid or upcoming.</summary>
     /// <remarks>
     /// work-in-france calls a dossier's permit valid before its first day. Other permits are not, because a gate may
-    /// read only the status (ADR 176).
+    /// read only the status.
     /// </remarks>
     public static PermitCheckResponse From(Permit permit, DateOnly today)
     {

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>A group of routes that never changes, and whose endpoints are therefore built only once (ADR 88).</summary>
+/// <summary>A group of routes that never changes, and whose endpoints are therefore built only once.</summary>
 /// <remarks>Authorization and routing would otherwise each build them.</remarks>
 internal sealed class FixedEndpointDataSource : EndpointDataSource, IEndpointRouteBuilder
 {

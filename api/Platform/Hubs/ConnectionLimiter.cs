@@ -1,6 +1,6 @@
 namespace Actors.Api.Hubs;
 
-/// <summary>Limits the open hub connections of this process by subject and network (ADR 174). Thread-safe.</summary>
+/// <summary>Limits the open hub connections of this process by subject and network. Thread-safe.</summary>
 /// <remarks>
 /// A connection with a credential counts only against that credential, so strangers on a venue's Wi-Fi cannot keep its
 /// scanners out.

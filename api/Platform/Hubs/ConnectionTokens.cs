@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Api.Hubs;
 
-/// <summary>Ties SignalR's connection tokens to the hub and the subject that negotiated them (ADR 174).</summary>
+/// <summary>Ties SignalR's connection tokens to the hub and the subject that negotiated them.</summary>
 /// <remarks>
 /// SignalR serves any request that has a connection's token, even at another hub's address. Clients therefore get the
 /// token with a signature. The key is not stored, because a connection exists only in this process.

@@ -107,7 +107,7 @@ public static class HubExtensions
         if (IsWebSocket(http))
         {
             // Open a new connection, as for a client that skips negotiation. A load balancer can then send the
-            // negotiation and the WebSocket to different API processes (ADR 142).
+            // negotiation and the WebSocket to different API processes, without sticky sessions.
             request.QueryString = others;
             return next(http);
         }

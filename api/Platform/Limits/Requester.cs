@@ -36,7 +36,7 @@ public readonly record struct Requester(string Key, int MaxFailedAttempts, strin
 
     /// <summary>
     /// Returns a copy with the limit for a network that many people share, such as a campus. Use it only with
-    /// <see cref="WithSubjectLimit"/>, or where a lucky guess gains little (ADR 20).
+    /// <see cref="WithSubjectLimit"/>, or where a lucky guess gains little.
     /// </summary>
     public Requester ForSharedNetwork() =>
         IsTrusted ? this : this with { MaxFailedAttempts = SharedNetworkFactor * MaxFailedAttempts };

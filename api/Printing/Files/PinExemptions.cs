@@ -2,7 +2,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>
 /// Lets a network use the PINs that it registered, although strangers have used up the limits of
-/// <see cref="PinLimiter"/> (ADR 20).
+/// <see cref="PinLimiter"/>.
 /// </summary>
 /// <remarks>
 /// Asking for an exemption is itself a guess, and one network can have registered every file. Failures are therefore

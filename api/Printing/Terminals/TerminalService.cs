@@ -141,7 +141,7 @@ internal sealed class TerminalService(
         );
 
     /// <summary>Lets a terminal that wrong PINs have locked accept PINs again.</summary>
-    /// <remarks>Its wrong PINs still count towards the limit of all terminals together (ADR 20).</remarks>
+    /// <remarks>Its wrong PINs still count towards the limit of all terminals together.</remarks>
     public async Task UnlockTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
         await actions.RunAsync(
             caller,

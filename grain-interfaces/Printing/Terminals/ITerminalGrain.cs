@@ -7,7 +7,7 @@ namespace Actors.Printing;
 /// <remarks>
 /// A print-api terminal receives jobs and commands without IDs, and sends no
 /// acknowledgements or progress reports. A job that does not begin while its sender can be expected at the terminal is
-/// cancelled (ADR 178).
+/// cancelled.
 /// </remarks>
 [Alias("actors.printing.terminal")]
 public interface ITerminalGrain : IGrainWithStringKey

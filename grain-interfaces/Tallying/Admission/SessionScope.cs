@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>What a ticket without a session is for, in an event that has sessions (ADR 186).</summary>
+/// <summary>What a ticket without a session is for, in an event that has sessions.</summary>
 /// <remarks>It decides who is expected and who holds a place, and never who may enter.</remarks>
 [GenerateSerializer, Alias("actors.tallying.session-scope")]
 public enum SessionScope

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>What an edit means for the undo of an import (ADR 149).</summary>
+/// <summary>What an edit means for the undo of an import.</summary>
 public enum EditOrigin
 {
     /// <summary>A person or a source has decided it. An undo then keeps the ticket, even if no value changes.</summary>

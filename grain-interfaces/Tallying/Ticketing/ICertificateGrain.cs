@@ -74,7 +74,7 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("create-replacement"), Idempotent]
     Task<SaveCertificateOutcome> CreateReplacementAsync(CertificateInfo replacement);
 
-    /// <summary>Takes back an import's change, unless the certificate was decided about since (ADR 149).</summary>
+    /// <summary>Takes back an import's change, unless the certificate was decided about since.</summary>
     [Alias("restore"), Idempotent]
     Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former);
 

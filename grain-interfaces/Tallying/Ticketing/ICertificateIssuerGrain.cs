@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Creates a campaign's certificates in bulk, without activating their grains (ADR 92).</summary>
+/// <summary>Creates a campaign's certificates in bulk, without activating their grains.</summary>
 [Alias("actors.tallying.certificate-issuer")]
 public interface ICertificateIssuerGrain : IGrainWithStringKey
 {

@@ -4,7 +4,7 @@ namespace Actors.Meetings;
 
 /// <summary>Brings everything that follows from a meeting's stored state in line with that state.</summary>
 /// <remarks>
-/// This is the one place for the side effects of a change (ADR 181). An effect looks only at the state and the time,
+/// This is the one place for the side effects of a change. An effect looks only at the state and the time,
 /// never at the command, and must be safe to repeat. If it is due later, <see cref="GetNextDueTime"/> says when.
 /// </remarks>
 internal sealed class MeetingReconciler(

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Derives what became of a meeting from what was observed (ADR 182).</summary>
+/// <summary>Derives what became of a meeting from what was observed.</summary>
 internal sealed class OutcomeRules(MeetingState state, TimeZoneInfo zone)
 {
     private readonly StoredMeeting _meeting = state.GetMeeting();

@@ -5,7 +5,7 @@ namespace Actors.Meetings;
 /// <summary>Moves a meeting's webhook events to the outbox.</summary>
 internal sealed class MeetingWebhooks(Tables tables)
 {
-    /// <summary>Queues webhook events about a meeting, unless that is a sample (ADR 97).</summary>
+    /// <summary>Queues webhook events about a meeting, unless that is a sample.</summary>
     public async Task QueueAsync(StoredMeeting meeting, params WebhookEvent[] events)
     {
         if (!meeting.IsSample)

@@ -7,7 +7,8 @@ namespace Actors.Notifications;
 /// The outbox of push deliveries and their results. A delivery is identified by notification and device.
 /// </summary>
 /// <remarks>
-/// No index starts with the notification (ADR 184). A query for one must also name its message or its user.
+/// No index starts with the notification, because a message to many users would then change most of its pages. A query
+/// for a notification must also name its message or its user.
 /// </remarks>
 public sealed class DeliveryStore(Tables tables, NotificationTotals totals, TimeProvider time)
 {

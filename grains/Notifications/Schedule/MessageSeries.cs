@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>What an extension of a repeated message continues (ADR 150).</summary>
+/// <summary>What an extension of a repeated message continues.</summary>
 /// <param name="Content">That of a date that is no exception, without times. Null if it has been erased.</param>
 /// <param name="Expires">Whether a date expires at the rule's end.</param>
 /// <param name="LastOriginal">The <see cref="RepeatDate.Original"/> of the last date that the series has.</param>

@@ -212,7 +212,7 @@ CREATE TABLE push_delivery (
   shown_at     bigint
 );
 
--- Users are notified in order, so a message to many changes few pages of this index (ADR 184).
+-- Users are notified in order, so a message to many changes few pages of this index.
 CREATE UNIQUE INDEX push_delivery_id ON push_delivery (message, user_id, device, notification);
 CREATE INDEX push_delivery_due ON push_delivery (origin, part, priority, due, queued) WHERE state < 2;
 CREATE INDEX push_delivery_message ON push_delivery (message, state);

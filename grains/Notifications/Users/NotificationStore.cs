@@ -20,7 +20,7 @@ internal sealed class NotificationStore : IDisposable
     private const string IsUnreadSql = $"{IsListedSql} AND n.mark = 0";
 
     /// <summary>
-    /// How long a transaction waits for more recipients (ADR 184). It is real time, because it paces the disk and is no
+    /// How long a transaction waits for more recipients. It is real time, because it paces the disk and is no
     /// rule of the domain.
     /// </summary>
     private static readonly TimeSpan s_bulkBatchDelay = TimeSpan.FromMilliseconds(30);

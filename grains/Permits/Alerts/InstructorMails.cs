@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Emails each instructor the alerts that they have to do, once a day (ADR 175).</summary>
+/// <summary>Emails each instructor the alerts that they have to do, once a day.</summary>
 /// <remarks>
 /// The queued email names no dossier. Its list is written when it is sent, so it is true then, and an erasure has no
 /// copy to remove.

@@ -26,7 +26,7 @@ internal sealed record StoredDossier(
     /// <summary>Whether the withdrawal only follows the dossier of which this entered permit is a copy.</summary>
     public bool IsWithdrawnByDossier { get; init; }
 
-    /// <summary>The imports that can be undone in turn, oldest first. Other decisions close them (ADR 149).</summary>
+    /// <summary>The imports that can be undone in turn, oldest first. Other decisions close them.</summary>
     public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
 
     /// <summary>What the imports last read for the permit, or null if its values are of unknown origin.</summary>

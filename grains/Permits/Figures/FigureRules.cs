@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Turns a dossier or a permit into the facts that the totals count (ADR 177).</summary>
+/// <summary>Turns a dossier or a permit into the facts that the totals count.</summary>
 /// <param name="getDay">Returns the day of a time in the organisation's time zone.</param>
 internal sealed class FigureRules(Func<DateTimeOffset, DateOnly> getDay)
 {

@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>What the recipients of the monthly reports know about the last three months (ADR 177).</summary>
+/// <summary>What the recipients of the monthly reports know about the last three months.</summary>
 /// <param name="Origins">
 /// The sources of the dossiers that were counted, or null until they have been read. Figures from other sources are
 /// not comparable.

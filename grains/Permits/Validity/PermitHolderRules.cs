@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>Decides whether new values correct a permit's holder, or name another person (ADR 156).</summary>
+/// <summary>Decides whether new values correct a permit's holder, or name another person.</summary>
 /// <remarks>Names and addresses are compared as for tickets. A permit can also have a date of birth.</remarks>
 public static class PermitHolderRules
 {

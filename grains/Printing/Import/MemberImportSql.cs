@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <summary>The conditions that imports and their undo share. They expect a change under the alias <c>item</c>.</summary>
 internal static class MemberImportSql
 {
-    /// <summary>Whether a person, a program or a later import has decided about the member since (ADR 149).</summary>
+    /// <summary>Whether a person, a program or a later import has decided about the member since.</summary>
     /// <remarks>An undo deletes its import's changes, so that the one before it is the latest again.</remarks>
     public const string IsDecidedSince = """
         (item.is_closed OR item.confirmed_by IS NOT NULL OR EXISTS (

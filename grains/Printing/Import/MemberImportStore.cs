@@ -2,7 +2,11 @@ using Actors.Importing;
 
 namespace Actors.Printing;
 
-/// <summary>Saves imports of members in batches, and undoes them from their journal (ADR 116).</summary>
+/// <summary>Saves imports of members in batches, and undoes them from their journal.</summary>
+/// <remarks>
+/// One transaction would block all other writes on SQLite. The cost is that an interrupted import keeps the batches
+/// that it has saved.
+/// </remarks>
 public sealed class MemberImportStore(
     Tables tables,
     MemberDirectory members,

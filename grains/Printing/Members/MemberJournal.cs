@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>Tells the journal of imports about the decisions that an undo must keep (ADR 149).</summary>
+/// <summary>Tells the journal of imports about the decisions that an undo must keep.</summary>
 internal static class MemberJournal
 {
     /// <summary>Run it in the transaction of every other write that sets members' values or limits.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>Stores visitors' requests for refunds, one for each print (ADR 179).</summary>
+/// <summary>Stores visitors' requests for refunds, one for each print.</summary>
 public sealed class RefundRequestStore(Tables tables)
 {
     /// <summary>Keeps one member from filling the staff's list.</summary>

@@ -48,7 +48,7 @@ CREATE TABLE print_import (
 
 -- What an import did to each member. old_surname is NULL if it added the member, and new_surname if it removed them.
 -- unit: shared by the changes that pass a student number between members, which can only be undone together.
--- An undo keeps what has been decided since, even to the same value (ADR 149).
+-- An undo keeps what has been decided since, even to the same value.
 -- is_closed: staff or a program have saved the member's values or limits since.
 -- confirmed_by: the first later import that asked for the same again, until that one is undone.
 CREATE TABLE print_import_change (

@@ -32,7 +32,7 @@ public sealed record AdmissionState(
 
     /// <summary>
     /// Returns whether, since the last entry to any zone, the attendee has checked out of the main zone or of the head
-    /// count that made that entry. Only an event with head counts has a group (ADR 165).
+    /// count that made that entry. Only an event with head counts has a group.
     /// </summary>
     public bool HasLeftGroup(EntryRules rules)
     {

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Admission;
 
 /// <summary>Adapts the end of a stay to what its entry's terms could not know. It never ends a session's stay early.</summary>
-/// <remarks>The result is stored with an entry when it arrives, and afterwards in an amendment (ADR 157).</remarks>
+/// <remarks>The result is stored with an entry when it arrives, and afterwards in an amendment.</remarks>
 public static class StayRules
 {
     /// <summary>Gives a stay without an end that of its day, if the zone has gained a nightly check-out since.</summary>

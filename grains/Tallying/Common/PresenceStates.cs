@@ -2,7 +2,7 @@ namespace Actors.Tallying.Common;
 
 /// <summary>
 /// What is known about an attendee after an entry, as it appears in the API. An assumed exit never has the value of an
-/// observed one (ADR 157).
+/// observed one.
 /// </summary>
 public static class PresenceStates
 {

@@ -120,7 +120,7 @@ CREATE TABLE tally_import_batch (
 -- is_transfer_lost: TRUE if the next certificate was another person's and a restore has lost it, or else NULL.
 -- has_own_document_id: the holder has a calendar UID and a Wallet serial that were derived from this later certificate,
 -- and not from the holder's ID. See DocumentIdSql.
--- is_as_imported: the latest decision about the certificate was an import's, so an undo may take it back (ADR 149).
+-- is_as_imported: the latest decision about the certificate was an import's, so an undo may take it back.
 -- is_self_named: whether the name was typed on the ticket's own page. Such a name links it to no other ticket.
 -- scope: a SessionScope. first_version: see CertificateInfo.FirstVersion.
 -- withdrawn_at: when the ticket was revoked or blocked. NULL if it is valid, or if no time was recorded. A revoked or

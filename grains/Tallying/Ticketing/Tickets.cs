@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>The one way to issue, change and withdraw tickets, for every source (ADR 109). Scans bypass it.</summary>
+/// <summary>The one way to issue, change and withdraw tickets, for every source. Scans bypass it.</summary>
 /// <remarks>
 /// Every method can be retried. The caller checks permissions and validates texts. Whether a new name calls for
 /// <see cref="ChangeAsync"/> or <see cref="TransferAsync"/> is decided by <see cref="HolderChangeRules"/>.
@@ -49,7 +49,7 @@ public sealed class Tickets(IGrainFactory grains, TicketStore ticketStore, BulkW
     public async Task<SaveCertificateOutcome> IssueAsync(string campaign, NewTicket ticket) =>
         await GetCertificateGrain(campaign, ticket.Id).SaveAsync(campaign, ticket.Details, ticket.OpeningEntries);
 
-    /// <summary>Issues many tickets, and activates no grain for those that are new (ADR 92).</summary>
+    /// <summary>Issues many tickets, and activates no grain for those that are new.</summary>
     /// <returns>An outcome for each ticket. Tickets with the same UUID are applied in order.</returns>
     public async Task<SaveCertificateOutcome[]> IssueAsync(
         string campaign,

@@ -1,11 +1,11 @@
 namespace Actors.Importing;
 
-/// <summary>Decides which columns to ask about as a status. A question needs evidence (ADR 60).</summary>
+/// <summary>Decides which columns to ask about as a status. A question needs evidence.</summary>
 /// <remarks>
 /// The evidence is the column's header, or several known statuses in it. Having few values is none, and neither is one
 /// odd value. Only a shop's export must be expected to hide cancelled orders behind words that no list knows, so it
 /// gets one more question, for all its doubtful columns together. Dates, amounts, names and addresses are never
-/// statuses (ADR 170), and <see cref="ImpliedStatuses"/> covers what their presence can mean.
+/// statuses, and <see cref="ImpliedStatuses"/> covers what their presence can mean.
 /// </remarks>
 internal sealed class StatusScreening
 {

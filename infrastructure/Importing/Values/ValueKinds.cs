@@ -3,7 +3,7 @@ using static Actors.Importing.CellKinds;
 
 namespace Actors.Importing;
 
-/// <summary>Decides what kind of values a column has, for every importer (ADR 170).</summary>
+/// <summary>Decides what kind of values a column has, for every importer.</summary>
 internal sealed partial class ValueKinds
 {
     /// <summary>The number of different values that are examined, most frequent first.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Mail;
 
-/// <summary>Keeps one kind of email true while it waits in the queue (ADR 151).</summary>
+/// <summary>Keeps one kind of email true while it waits in the queue.</summary>
 /// <remarks>
 /// An email can wait for days. Before each attempt, the sender therefore has it compared with the records that it is
 /// about, so the code that changes those records need not know about the email. Register a reviewer as a singleton in

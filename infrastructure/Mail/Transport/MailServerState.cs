@@ -1,6 +1,10 @@
 namespace Actors.Mail;
 
-/// <summary>What all processes know about the mail server, and the rules by which that changes (ADR 100).</summary>
+/// <summary>What all processes know about the mail server, and the rules by which that changes.</summary>
+/// <remarks>
+/// An unclear refusal pauses the queue, because a mistaken pause costs seconds, whereas failing each email by mistake
+/// loses a whole mailing.
+/// </remarks>
 internal sealed record MailServerState
 {
     private static readonly TimeSpan s_firstDelay = TimeSpan.FromSeconds(10);

@@ -1,6 +1,6 @@
 namespace Actors.Storage;
 
-/// <summary>Decides how many records an import, an undo or a bulk action writes together (ADR 92).</summary>
+/// <summary>Decides how many records an import, an undo or a bulk action writes together.</summary>
 /// <remarks>
 /// SQLite writes every changed page at each commit, and random keys change most pages of an index. Few large
 /// transactions therefore write far less, but a scan waits for the running one. PostgreSQL has neither effect.

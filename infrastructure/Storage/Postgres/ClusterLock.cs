@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Ensures that all silos which are connected to a database belong to one cluster (ADR 72).</summary>
+/// <summary>Ensures that all silos which are connected to a database belong to one cluster.</summary>
 /// <remarks>
 /// Each connection of a silo holds a shared advisory lock whose key identifies the cluster, and is refused while a lock
 /// with another key exists. PostgreSQL releases the locks when the connections close.

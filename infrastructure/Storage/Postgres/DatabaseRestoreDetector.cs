@@ -4,7 +4,7 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Detects that the PostgreSQL database was replaced, restored or failed over, and starts a new epoch (ADR 67).
+/// Detects that the PostgreSQL database was replaced, restored or failed over, and starts a new epoch.
 /// </summary>
 /// <remarks>
 /// Each new connection and each run of <see cref="EpochMonitor"/> compares the server's state with the previous one.

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Creates or upgrades a cluster's database, and keeps processes of different minor versions apart (ADR 80).</summary>
+/// <summary>Creates or upgrades a cluster's database, and keeps processes of different minor versions apart.</summary>
 internal static class PostgresUpgrade
 {
     /// <summary>The pool's settings suit short requests, but an upgrade reads whole tables, and computes meanwhile.</summary>

@@ -17,7 +17,7 @@ CREATE TABLE storage_generation (
 
 INSERT INTO storage_generation DEFAULT VALUES;
 
--- The newest version of a membership table that is kept in Redis, from which silos restore it (ADR 72).
+-- The newest version of a membership table that is kept in Redis, from which silos restore it.
 -- Owner: infrastructure/Storage/Postgres
 CREATE TABLE membership_copy (
   cluster_id  text    PRIMARY KEY,

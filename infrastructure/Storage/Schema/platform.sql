@@ -3,7 +3,7 @@
 -- This script and those of the modules run on both SQLite and PostgreSQL. Variables stand for the types that differ: $id$ is a
 -- generated primary key, $key$ is text that is compared byte by byte whatever the database's collation, $uuid$ is a
 -- UUID and $bytes$ is binary data. Unless a comment says otherwise, times are 100 ns ticks since the Unix epoch.
--- The line above each table names the folder whose code may write it. TableOwnerTests checks that (ADR 152).
+-- The line above each table names the folder whose code may write it. TableOwnerTests checks that.
 
 -- Storage -------------------------------------------------------------------------------------------------------------
 

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 
 namespace Actors.Storage;
 
-/// <summary>The named signals with which a write wakes background work in all processes (ADR 86).</summary>
+/// <summary>The named signals with which a write wakes background work in all processes.</summary>
 /// <remarks>
 /// A signal can be lost, for example if its process is killed. Store the work first, and also look for it once per
-/// <see cref="SafetyInterval"/>.
+/// <see cref="SafetyInterval"/>. Jobs that polled instead would keep an idle database busy.
 /// </remarks>
 public sealed class SignalBus
 {

@@ -323,9 +323,10 @@ public static partial class ClusterHosting
     }
 
     /// <summary>
-    /// Detects a killed silo quickly and a silent one patiently (ADR 71). Missed probes do not count against a silo
+    /// Detects a killed silo quickly and a silent one patiently. Missed probes do not count against a silo
     /// while its connection is open and has carried a message within MaxProbeTimeout × NumMissedProbesLimit.
     /// </summary>
+    /// <remarks>A closed connection proves that the process has ended, whereas silence can be overload.</remarks>
     private static void ConfigureFailureDetection(this IServiceCollection services, Settings.ClusterOptions options)
     {
         var maxProbeTimeout = options.FailureTimeout / MissedProbesLimit;

@@ -2,7 +2,11 @@ using Orleans.Configuration;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>Configures how a process limits and releases its memory (ADR 70).</summary>
+/// <summary>Configures how a process limits and releases its memory.</summary>
+/// <remarks>
+/// Orleans sheds activations only near the heap's limit, which a bulk operation can reach before it reacts, so grains
+/// are also limited by number. An idle process collects no garbage, so a quiet one forces collections.
+/// </remarks>
 public static class MemoryHosting
 {
     /// <summary>A silo also caches the addresses of the grains that it calls on other silos.</summary>

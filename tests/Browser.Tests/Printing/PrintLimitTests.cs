@@ -72,7 +72,7 @@ public sealed partial class PrintLimitTests
     [GeneratedRegex(@"in [0-9]+ minutes?,|in [0-9]+ seconds?[.]", RegexOptions.None, 1_000)]
     private static partial Regex WaitTimePattern();
 
-    /// <summary>Uses up the network's wrong PINs, and then those that exempt this member's own files (ADR 20).</summary>
+    /// <summary>Uses up the network's wrong PINs, and then those that exempt this member's own files.</summary>
     private static async Task GuessUntilRateLimitedAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);

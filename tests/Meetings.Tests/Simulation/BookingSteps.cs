@@ -83,7 +83,7 @@ internal sealed record Create(Topic Topic, bool ViaPasserelle) : Step<CentreWorl
         );
     }
 
-    /// <remarks>After its retention, the ID is free again and gives the old shared links (ADR 21 and 50).</remarks>
+    /// <remarks>After its retention, the ID is free again and gives the old shared links.</remarks>
     protected override bool IsPossibleIn(CentreWorld world) =>
         world.Setup.Retention is not Retention.ShortMeetings
         || world.Bookings.GetValueOrDefault(Topic) is not { Exists: false } gone

@@ -54,7 +54,7 @@ internal sealed record Invite(Topic Topic, Person Person, bool ViaPasserelle, De
         var path = $"{booking.GetPath(ViaPasserelle)}/links";
         var reply = await world.Staff.PostAsync(path, body);
 
-        // A portal that repeats its request must not bring an erased person back (ADR 50).
+        // A portal that repeats its request must not bring an erased person back.
         var wasErased = world.Links.Exists(link =>
             link.Topic == Topic && link.Person == Person && link.Ending is Ending.Erased
         );

@@ -142,7 +142,7 @@ internal sealed class Ledger
         UnknownUsers.Add(user);
     }
 
-    /// <summary>Applies what docs/operate/backup.md says that a restore keeps of the replaced data (ADR 106).</summary>
+    /// <summary>Applies what docs/operate/backup.md says that a restore keeps of the replaced data.</summary>
     public void KeepWithdrawalsOf(Ledger later)
     {
         Remove(Devices, (id, _) => !later.Devices.ContainsKey(id));

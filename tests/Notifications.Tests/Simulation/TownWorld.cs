@@ -77,7 +77,7 @@ internal sealed class TownWorld : World
         };
     }
 
-    /// <summary>Applies an erasure, which a restore repeats (ADR 49).</summary>
+    /// <summary>Applies an erasure, which a restore repeats.</summary>
     public void NoteErasure(Action<Ledger> erase)
     {
         erase(Ledger);

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Permits.Tests.Grains;
 
 /// <summary>
-/// Tests what becomes of reported figures when dossiers arrive late or are removed (ADR 177). The clock starts on
+/// Tests what becomes of reported figures when dossiers arrive late or are removed. The clock starts on
 /// Monday, 5 January 2026, at 9:00 in Paris.
 /// </summary>
 public sealed class FigureTests

@@ -34,7 +34,7 @@ public sealed class GrainStateTests
         Assert.Empty(holders);
     }
 
-    /// <summary>ADR 155 names the one exception.</summary>
+    /// <summary>The one exception stores a campaign's stage, which must outlive the grain's state.</summary>
     [Fact]
     public void WriteOrDeactivate_IsCalledOnlyByGrains()
     {

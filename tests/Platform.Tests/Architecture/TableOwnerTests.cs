@@ -3,7 +3,7 @@ using System.Xml.Linq;
 namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>
-/// Checks that only a table's owner writes it, and that only the owner and the code above it read it (ADR 152).
+/// Checks that only a table's owner writes it, and that only the owner and the code above it read it.
 /// </summary>
 public sealed class TableOwnerTests
 {

@@ -1,6 +1,6 @@
 namespace Actors.Platform.Tests.Architecture;
 
-/// <summary>Checks that tickets are changed only through <see cref="Tickets"/> (ADR 109).</summary>
+/// <summary>Checks that tickets are changed only through <see cref="Tickets"/>.</summary>
 public sealed class TicketEntryPointTests
 {
     private static readonly string[] s_grains =

@@ -2,7 +2,7 @@ using Actors.Api.Pdf;
 
 namespace Actors.Platform.Tests.Architecture;
 
-/// <summary>Checks that a new document cannot bypass <see cref="TaggedPdf"/> by accident (ADR 139).</summary>
+/// <summary>Checks that a new document cannot bypass <see cref="TaggedPdf"/> by accident.</summary>
 public sealed class UntaggedPdfTests
 {
     [Fact]

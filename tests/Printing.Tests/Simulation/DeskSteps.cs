@@ -37,7 +37,7 @@ internal sealed record Release(Document Document) : FileStep(Document)
                 : Outcome.Refused;
         }
 
-        // ADR 137: a release belongs to a file, whose waiting job takes it first. The sheets that this frees may be
+        // A release belongs to a file, whose waiting job takes it first. The sheets that this frees may be
         // missing already because the limit was lowered, or go to another file of a refused job.
         var isOtherOverLimit = world.Ledger.Uploads.Exists(other =>
             other.Account == upload.Account

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>Tests the scan log's counter per campaign (ADR 69).</summary>
+/// <summary>Tests the scan log's counter per campaign.</summary>
 public sealed class LogOrderTests : IDisposable
 {
     private const string Hook = "crm";

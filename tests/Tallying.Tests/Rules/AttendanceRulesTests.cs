@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Rules;
 
-/// <summary>The cases of ADR 164. Times are days of March 2027 in Paris, and days end at 04:00.</summary>
+/// <summary>Times are days of March 2027 in Paris, and days end at 04:00.</summary>
 public sealed class AttendanceRulesTests
 {
     private static readonly TimeZoneInfo s_paris = TimeZones.Find("Europe/Paris");

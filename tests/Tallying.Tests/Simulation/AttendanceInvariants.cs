@@ -125,7 +125,7 @@ internal sealed class AttendanceInvariants(FairWorld world)
     private static IEnumerable<RegisterTicket> ListDistinct(IEnumerable<RegisterTicket> tickets) =>
         tickets.DistinctBy(ticket => ticket.TicketId ?? ticket.HolderId);
 
-    /// <summary>Namesakes are paired within a period (ADR 164), which shows if one used another date's ticket.</summary>
+    /// <summary>Namesakes are paired within a period, which shows if one used another date's ticket.</summary>
     private static bool DependsOnPairing(Register register, AttendanceDate date) =>
         register
             .People.Where(person => person.Main.Identity is not null)

@@ -223,7 +223,7 @@ internal sealed record Upload : Step<FairWorld>
         doors.Backlog.ForEach(doors.MayChangeTotalsOf);
         doors.Backlog.Clear();
 
-        // ADR 95 lets an entry that is reported late take its place again.
+        // Places are counted from the tickets, so an entry that is reported late takes its place again.
         world.Places.MayOverbook = true;
         return Outcome.Done;
     }

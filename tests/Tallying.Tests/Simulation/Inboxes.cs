@@ -110,7 +110,7 @@ internal sealed partial class Inboxes(FairWorld world)
             }
         }
 
-        // A calendar entry follows the holder, so it stops at a transfer, even if the ticket comes back (ADR 145).
+        // A calendar entry follows the holder, so it stops at a transfer, even if the ticket comes back.
         _calendar.RemoveAll(saved =>
             Views.LiveTickets.Any(ticket => ticket.Chain == saved.Chain && ticket.Owner != saved.Owner)
         );

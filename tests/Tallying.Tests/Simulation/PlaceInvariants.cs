@@ -69,7 +69,7 @@ internal sealed class PlaceInvariants(FairWorld world)
         MayOverbook = false;
     }
 
-    /// <summary>ADR 148 passes over a party that is blocked or already has its tickets.</summary>
+    /// <summary>An offer passes over a party that is blocked or already has its tickets.</summary>
     private bool CannotAccept(SignUpView signUp)
     {
         var own = Views.LiveTickets.Where(ticket => ticket.Owner == signUp.Owner).ToList();
@@ -138,7 +138,7 @@ internal sealed class PlaceInvariants(FairWorld world)
 
     private void CheckIdlePlaces(SessionView session)
     {
-        // ADR 95 saves free places for a larger party that is ahead, for as long as an offer lasts.
+        // Free places are saved for a larger party that is ahead, for as long as an offer lasts.
         var next = Views.Queue.Find(signUp =>
             signUp.SessionId == session.Id && signUp.Places <= session.Places && !CannotAccept(signUp)
         );

@@ -19,7 +19,7 @@ export function canAppearOnPaper(annotation: Annotation): boolean {
 
 /**
  * Returns those of the pages that have form fields or comments to print, each once. Renderers disagree about
- * how to draw these (ADR 180).
+ * how to draw these.
  */
 export async function findAnnotatedPages(pdf: PDFDocumentProxy, pages: readonly number[]): Promise<number[]> {
   const annotated: number[] = [];

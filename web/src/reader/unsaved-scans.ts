@@ -25,7 +25,7 @@ const questionTimeoutMs = 2_800;
 const batchSize = 500;
 
 /**
- * Lets a connected phone scan while its database is full (ADR 46).
+ * Lets a connected phone scan while its database is full.
  *
  * Only the API decides then, so it has every scan that the operator saw accepted. The events wait in local storage,
  * which has its own quota, or else in memory. They replace the database's events with the same ID, and must be moved

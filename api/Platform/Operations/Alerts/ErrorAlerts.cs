@@ -1,11 +1,12 @@
 namespace Actors.Api.Operations;
 
 /// <summary>
-/// Emails the administrators once about each error and lasting warning, and once when an error ends (ADR 104).
+/// Emails the administrators once about each error and lasting warning, and once when an error ends.
 /// </summary>
 /// <remarks>
 /// The errors that were announced are kept in a file, because the database may be what failed, or may be replaced to
-/// end the error. The file holds no details, which could concern a person.
+/// end the error. The file holds no details, which could concern a person. The emails bypass the mail queue, which
+/// needs the database. While that is down, the processes of a cluster cannot agree on a sender, so each sends one.
 /// </remarks>
 internal sealed class ErrorAlerts(
     StatusPoller poller,

@@ -1,6 +1,10 @@
 namespace Actors.Api.Operations;
 
-/// <summary>Evaluates the proxy check that a console page runs when it loads (ADR 68).</summary>
+/// <summary>Evaluates the proxy check that a console page runs when it loads.</summary>
+/// <remarks>
+/// The browser runs the check, because the API never sees a request that a proxy refuses. Each address has its own
+/// result, so that bypassing the proxy through localhost does not hide a failure.
+/// </remarks>
 internal sealed class ProxyCheckService(
     ProxyInspector inspector,
     ProxyCheckStore store,

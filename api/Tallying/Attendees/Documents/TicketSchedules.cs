@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Finds and describes the sessions at which the holder of a ticket without a session is expected.</summary>
 internal sealed class TicketSchedules(EventSessionStore sessions, TimeProvider time)
 {
-    /// <summary>More would fill a calendar (ADR 186).</summary>
+    /// <summary>More would fill a calendar.</summary>
     public const int MaxSessions = 60;
 
     /// <summary>Leaves room for sessions that are called off.</summary>

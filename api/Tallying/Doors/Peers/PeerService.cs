@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Supports direct connections between phones (ADR 36). It issues peer credentials, forwards WebRTC signalling
+/// Supports direct connections between phones. It issues peer credentials, forwards WebRTC signalling
 /// messages, and accepts scans that one phone uploads on behalf of another.
 /// </summary>
 internal sealed class PeerService(

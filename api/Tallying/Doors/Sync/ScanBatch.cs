@@ -1,9 +1,13 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Sends one batch to its reader grain under one deadline. This is the only place that retries a reader's scans
-/// (ADR 84).
+/// Sends one batch to its reader grain under one deadline. This is the only place that retries a reader's scans.
 /// </summary>
+/// <remarks>
+/// Retries in several layers would multiply, and continue after the caller has given up. The grains get the deadline as
+/// a cancellation token, so the processes' clocks need not agree. A waiting door's deadline is so short that an
+/// overloaded silo looks the same as one that has stopped.
+/// </remarks>
 /// <param name="send">Calls <see cref="IReaderGrain.SyncAsync"/>.</param>
 internal sealed class ScanBatch(
     Func<SyncScans, CancellationToken, Task<SyncOutcome>> send,

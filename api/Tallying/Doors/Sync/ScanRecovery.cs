@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Recovers lost scans (ADR 67). It names the database's epoch, checks receipts, and selects the resent scans that
+/// Recovers lost scans. It names the database's epoch, checks receipts, and selects the resent scans that
 /// the log lacks.
 /// </summary>
 internal sealed partial class ScanRecovery(

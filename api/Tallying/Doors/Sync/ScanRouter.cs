@@ -4,7 +4,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
-/// Sends a reader's scans straight to the silo that answered its previous batch (ADR 83). An ordinary grain call enters
+/// Sends a reader's scans straight to the silo that answered its previous batch. An ordinary grain call enters
 /// the cluster at any silo, which has to deserialise and forward both the request and the response.
 /// </summary>
 internal sealed class ScanRouter : IDisposable

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>The sessions that one command moved or called off, as they concern one recipient (ADR 186).</summary>
+/// <summary>The sessions that one command moved or called off, as they concern one recipient.</summary>
 /// <param name="Sessions">The sessions as they are now. There are none in other notices.</param>
 /// <param name="Own">The email without <paramref name="Expected"/>. It can be empty.</param>
 /// <param name="Expected">The recipient's tickets without a session, which stay valid.</param>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Adds to an email the new versions of the calendar entries that its tickets offered (ADR 146).</summary>
+/// <summary>Adds to an email the new versions of the calendar entries that its tickets offered.</summary>
 internal sealed class CalendarAttachments(
     TicketLookup lookup,
     TicketTimesStore times,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>Lists which sign-up answers the desk and scanners get, and discloses earlier ones (ADR 160).</summary>
+/// <summary>Lists which sign-up answers the desk and scanners get, and discloses earlier ones.</summary>
 internal sealed class SignUpAnswerService(
     IGrainFactory grains,
     SignUpAnswerStore answers,

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>One date or time slot of an event (ADR 118).</summary>
+/// <summary>One date or time slot of an event.</summary>
 /// <param name="End">The exclusive end.</param>
 /// <param name="Places">The number of places, or null for no limit.</param>
 /// <param name="Revision">The number of times that it was moved or called off.</param>

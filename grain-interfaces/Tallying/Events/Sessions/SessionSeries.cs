@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>The rule from which sessions were added, and from which more can be added (ADR 150).</summary>
+/// <summary>The rule from which sessions were added, and from which more can be added.</summary>
 /// <param name="LastOriginal">
 /// The <see cref="RepeatDate.Original"/> of the last date that the series got. An extension begins after it, whatever
 /// has become of that session.

@@ -6,7 +6,7 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
     private const int PageSize = 1_000;
 
     /// <summary>Returns all erasures, including pending ones. An ID that names a person is only hashed.</summary>
-    /// <remarks>The list is still personal data: a known address can be tested against its hashes (ADR 49).</remarks>
+    /// <remarks>The list is still personal data: a known address can be tested against its hashes.</remarks>
     public async Task<IReadOnlyList<KnownErasure>> ListAsync(CancellationToken cancellationToken)
     {
         var kindsWithAnonymousIds = handlers

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>
-/// Decides which date an entry counts for, and which tickets are one person (ADR 164). The register, the figures of
+/// Decides which date an entry counts for, and which tickets are one person. The register, the figures of
 /// visitors and sessions, and certificates of attendance all follow from it.
 /// </summary>
 public sealed class AttendanceRules

@@ -147,7 +147,7 @@ public sealed class Register
         return windows.Exists(window => Overlap(window, ticket.Validity));
     }
 
-    /// <summary>Returns whether a card's entries in the period had run out before a session (ADR 128).</summary>
+    /// <summary>Returns whether a card's entries in the period had run out before a session.</summary>
     private bool WasUsedUp(RegisterTicket ticket, EventSession session)
     {
         var terms = new TicketTerms(ticket.Type, null, null, Revoked: false, Blocked: false, ticket.ExtraEntries);

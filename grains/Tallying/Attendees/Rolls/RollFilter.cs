@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Selects the roll of one zone: who is present, not checked out or missing (ADR 128).</summary>
+/// <summary>Selects the roll of one zone: who is present, not checked out or missing.</summary>
 /// <param name="Sessions">The sessions whose attendees are due. It is empty if the event has no sessions.</param>
 public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now, IReadOnlyList<EventSession> Sessions)
 {

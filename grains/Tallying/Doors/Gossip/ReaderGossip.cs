@@ -15,7 +15,7 @@ internal sealed partial class ReaderGossip(
     /// <summary>The minimum time between two reports to the directory. Contacts in between are combined.</summary>
     private static readonly TimeSpan s_reportInterval = TimeSpan.FromSeconds(3);
 
-    // Even after a scan has timed out, the response should meet the deadline of a waiting door (ADR 84).
+    // Even after a scan has timed out, the response should meet the deadline of a waiting door.
     private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_peerReadTimeout = TimeSpan.FromMilliseconds(250);
 

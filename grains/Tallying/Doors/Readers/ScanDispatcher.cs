@@ -4,7 +4,7 @@ namespace Actors.Tallying.Doors;
 /// Sends a batch of scans to their certificate grains. Different certificates are processed concurrently. Scans of the
 /// same certificate are sent one at a time, oldest first, because a scan that arrives in order needs no read.
 /// </summary>
-/// <remarks>An instance serves one batch. It sends each scan once, because only the API retries (ADR 84).</remarks>
+/// <remarks>An instance serves one batch. It sends each scan once, because only the API retries.</remarks>
 internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
     ITallyLog tallyLog,

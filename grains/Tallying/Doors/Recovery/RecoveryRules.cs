@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Doors;
 
-/// <summary>The limits for scans that a reader sends again after a new epoch (ADR 67).</summary>
+/// <summary>The limits for scans that a reader sends again after a new epoch.</summary>
 public static class RecoveryRules
 {
     /// <summary>

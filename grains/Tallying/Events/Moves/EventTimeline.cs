@@ -3,7 +3,8 @@ namespace Actors.Tallying.Events;
 /// <summary>The schedules that an event has had. It moves times from the one they were set for to the latest.</summary>
 /// <remarks>
 /// Nothing records what has been moved, because the history of each item tells. A move can therefore be repeated,
-/// resumed, or made long after the dates were changed. See ADR 94.
+/// resumed, or made long after the dates were changed. Adding an offset instead would move some items twice after a
+/// crash, and could not restore the times that a shorter event had cut off.
 /// </remarks>
 internal sealed class EventTimeline
 {

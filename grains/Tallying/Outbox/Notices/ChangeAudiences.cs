@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Outbox;
 
-/// <summary>Finds everyone whom one command's changes to sessions concern (ADR 186).</summary>
+/// <summary>Finds everyone whom one command's changes to sessions concern.</summary>
 public sealed class ChangeAudiences(
     Tables tables,
     EventSessionStore sessions,

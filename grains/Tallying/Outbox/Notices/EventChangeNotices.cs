@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Outbox;
 
-/// <summary>Emails a new date, time or place of a whole event to everyone whom it concerns (ADR 123).</summary>
+/// <summary>Emails a new date, time or place of a whole event to everyone whom it concerns.</summary>
 public sealed class EventChangeNotices(
     Tables tables,
     ScheduleNotices notices,

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Outbox;
 
-/// <summary>Stores a <see cref="ScheduleNotice"/> as a message, which the outbox then delivers (ADR 123).</summary>
+/// <summary>Stores a <see cref="ScheduleNotice"/> as a message, which the outbox then delivers.</summary>
 public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages, TimeProvider time)
 {
     /// <summary>Skips past sessions. The second part finds tickets that have yet to follow a move.</summary>

@@ -6,7 +6,7 @@ namespace Actors.Tallying.Sources;
 /// Carries out <see cref="SaveBooking"/>, for the API and for grains. The caller validates the texts.
 /// </summary>
 /// <remarks>
-/// A booking has no state apart from its tickets, so it needs no grain (ADR 89). After a failure, some tickets may be
+/// A booking has no state apart from its tickets, so it needs no grain. After a failure, some tickets may be
 /// saved. The same command then completes the booking, without a second ticket, transfer or email.
 /// </remarks>
 public sealed class BookingWriter(

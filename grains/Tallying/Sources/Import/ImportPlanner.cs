@@ -3,7 +3,10 @@ using Actors.Importing;
 namespace Actors.Tallying.Sources;
 
 /// <summary>The second step of an import: decides what to do with each row. It uses no I/O and no clock.</summary>
-/// <remarks>A new doubtful case gets a question or a manual choice, and not another rule (ADR 114).</remarks>
+/// <remarks>
+/// A new doubtful case gets a question or a manual choice, and not another rule. Reordering the rules can give a row
+/// another ticket, so tests compare the plans for sample files with stored ones.
+/// </remarks>
 public static class ImportPlanner
 {
     /// <summary>Which existing ticket a row means. The first rule that finds a free ticket decides.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>The sizes and periods of sign-up. ADR 95 gives the reasons.</summary>
+/// <summary>The sizes and periods of sign-up.</summary>
 public static class SignUpLimits
 {
     public const int MaxQuestions = 3;
@@ -18,6 +18,8 @@ public static class SignUpLimits
 
     /// <summary>The highest limit. It also applies to an event without one.</summary>
     public const int MaxLimit = 1_000_000;
+
+    // The sign-up grain keeps the unconfirmed and the waiting sign-ups in memory.
     public const int MaxUnconfirmed = 5_000;
     public const int MaxWaiting = 5_000;
 

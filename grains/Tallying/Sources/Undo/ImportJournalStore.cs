@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Stores what each campaign's latest import did, so that it can be undone (ADR 91).</summary>
+/// <summary>Stores what each campaign's latest import did, so that it can be undone.</summary>
 public sealed class ImportJournalStore(Tables tables, ImportBaselineStore baselines, TimeProvider time)
 {
     /// <summary>Long enough to notice a mistake after a weekend, and short for a copy of personal data.</summary>

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Sources;
 /// <summary>Decides what undoing an import does to each ticket. All methods are pure functions.</summary>
 /// <remarks>
 /// They look only at what is stored now, so they also continue an interrupted import or undo. A ticket that was decided
-/// about since the import is no longer <see cref="CertificateInfo.IsAsImported"/>, and is kept (ADR 149).
+/// about since the import is no longer <see cref="CertificateInfo.IsAsImported"/>, and is kept.
 /// </remarks>
 public static class UndoRules
 {

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>The one rule for what forms and the import propose for a ticket without a session (ADR 186).</summary>
+/// <summary>The one rule for what forms and the import propose for a ticket without a session.</summary>
 /// <param name="IsAtMostDaily">Whether the event has at most one session a day.</param>
 public readonly record struct ScopeProposal(bool IsAtMostDaily)
 {

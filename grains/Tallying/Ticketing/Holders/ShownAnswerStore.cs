@@ -1,9 +1,10 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>The only way by which sign-up answers reach the desk, scanners and printed lists (ADR 160).</summary>
+/// <summary>The only way by which sign-up answers reach the desk, scanners and printed lists.</summary>
 /// <remarks>
 /// An answer is shown if it is disclosed, its question is a shown detail, and the ticket is unrevoked and in the
-/// sign-up's booking. Tickets have no copy, so a transfer, an erasure or an undo cannot leave one behind.
+/// sign-up's booking. Tickets have no copy, so a transfer, an erasure or an undo cannot leave one behind. The cost is
+/// that the attendee search does not find answers, because its index would be such a copy.
 /// </remarks>
 public sealed class ShownAnswerStore(Tables tables, OrganisationProvider organisations)
 {

@@ -2,7 +2,7 @@ using Orleans.Runtime.Placement;
 
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>Places all grains of a campaign on one silo, its home, so that a scan stays in one process (ADR 83).</summary>
+/// <summary>Places all grains of a campaign on one silo, its home, so that a scan stays in one process.</summary>
 /// <remarks>
 /// The campaign comes from the grain's key, from a <see cref="CampaignHint"/>, or else from the database. Orleans asks
 /// the director only for a grain that is not active, and caches the address, so the lookup needs no cache of its own.

@@ -1,6 +1,6 @@
 namespace Actors.Silo.Hosting;
 
-/// <summary>Reads and changes the database's copy of the Redis membership table, without Redis (ADR 72).</summary>
+/// <summary>Reads and changes the database's copy of the Redis membership table, without Redis.</summary>
 internal sealed class MembershipCopy(MembershipCopyStore copies, IOptions<ClusterOptions> cluster)
 {
     /// <exception cref="DependencyUnavailableException">The database is unavailable, or has no copy yet.</exception>

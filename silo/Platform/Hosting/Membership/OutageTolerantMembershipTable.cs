@@ -1,9 +1,10 @@
 namespace Actors.Silo.Hosting;
 
-/// <summary>Hides database outages from Orleans' membership, so that it resumes as soon as they end (ADR 87).</summary>
+/// <summary>Hides database outages from Orleans' membership, so that it resumes as soon as they end.</summary>
 /// <remarks>
 /// After exceptions, Orleans backs off for up to a minute before it evicts a dead silo, reads the table, or writes this
-/// silo's status or heartbeat. These delays cannot be configured.
+/// silo's status or heartbeat. These delays cannot be configured. An outdated table does no harm, because each write
+/// names the version on which it is based.
 /// </remarks>
 /// <param name="onFailure">Called with the exception of each call that fails.</param>
 internal sealed partial class OutageTolerantMembershipTable(

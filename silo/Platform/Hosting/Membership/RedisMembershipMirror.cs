@@ -5,8 +5,7 @@ using ClusterOptions = Orleans.Configuration.ClusterOptions;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Keeps a copy of the Redis membership table in the database, and restores Redis from it when Redis has lost changes
-/// (ADR 72).
+/// Keeps a copy of the Redis membership table in the database, and restores Redis from it when Redis has lost changes.
 /// </summary>
 internal sealed partial class RedisMembershipMirror(
     MembershipCopyStore copies,

@@ -27,7 +27,7 @@ internal sealed class Decisions
     public void About(params IEnumerable<object> subjects) =>
         _subjects.UnionWith(subjects.Select(subject => $"{subject}"));
 
-    /// <summary>Says that the current step has decided values, even if they are the same as before (ADR 149).</summary>
+    /// <summary>Says that the current step has decided values, even if they are the same as before.</summary>
     /// <param name="fields">Those that no undo may change. An undo may keep the subject's other values too.</param>
     public void Decide(object subject, params string[] fields) =>
         _decided.AddRange(fields.DefaultIfEmpty("").Select(field => new ValueKey($"{subject}", field)));

@@ -1,5 +1,5 @@
 /**
- * Follows the epoch of the API's database (ADR 67). A new epoch means that the database may have lost its newest
+ * Follows the epoch of the API's database. A new epoch means that the database may have lost its newest
  * changes. The phone then sends its recent events again (`resend.ts`) and replaces its copy of the campaign.
  */
 import type { ActorsDb, StoredReader } from '../database';

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Merges a shop's ticket into its certificate, without undoing what staff have changed (ADR 96).</summary>
+/// <summary>Merges a shop's ticket into its certificate, without undoing what staff have changed.</summary>
 internal sealed class ShopTicketMerge
 {
     private readonly ShopTicketMatch _match;

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Decides one date change, for a <see cref="PlaceLedger"/> (ADR 161).</summary>
+/// <summary>Decides one date change, for a <see cref="PlaceLedger"/>.</summary>
 /// <remarks>
 /// The party is assessed like a newcomer that has given up its former places. It gets a claim for each ticket type,
 /// which takes the new places while the tickets still hold the former ones. Those claims are deleted once the

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Sources;
 /// <summary>Decides who gets an event's places at one moment, and collects the changes. It does no I/O.</summary>
 /// <remarks>
 /// Whatever frees a place serves the waiting list at once, so a newcomer sees only what that leaves. It gives no place
-/// in a session that the snapshot lacks. <see cref="Assess"/> is the one test of who may have a place (ADR 148).
+/// in a session that the snapshot lacks. <see cref="Assess"/> is the one test of who may have a place.
 /// </remarks>
 internal sealed class PlaceLedger
 {
@@ -413,7 +413,7 @@ internal sealed class PlaceLedger
             case ConfirmSignUpStatus.Expired:
                 DeleteAndServe(claim);
                 break;
-            // A waiting party keeps its position, because a block or a ticket can end (ADR 148).
+            // A waiting party keeps its position, because a block or a ticket can end.
             case var refusal when IsOwnersRefusal(refusal) && claim.State != SignUpState.Waiting:
                 Release(claim);
                 break;
