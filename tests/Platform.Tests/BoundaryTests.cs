@@ -29,6 +29,7 @@ public sealed class BoundaryTests
         typeof(TimeSpan),
         typeof(DateOnly),
         typeof(TimeOnly),
+        typeof(SiloAddress),
     ];
 
     public static TheoryData<string, Type> GrainCallTypes()
