@@ -17,7 +17,9 @@ internal sealed record ProcessUsage(TimeSpan CpuTime, long BytesWritten, long By
     public ProcessUsage Since(ProcessUsage earlier) =>
         new(CpuTime - earlier.CpuTime, BytesWritten - earlier.BytesWritten, BytesRead - earlier.BytesRead);
 
-    /// <summary>On Linux, <see cref="Process.TotalProcessorTime"/> counts in steps of 10 ms, and this clock in nanoseconds.</summary>
+    /// <summary>
+    /// On Linux, <see cref="Process.TotalProcessorTime"/> counts in steps of 10 ms, and this clock in nanoseconds.
+    /// </summary>
     private static TimeSpan ReadCpuTime(int id)
     {
         if (OperatingSystem.IsLinux() && GetCpuClock(id, out var clock) == 0 && GetClockTime(clock, out var time) == 0)

@@ -18,7 +18,9 @@ internal static class Commands
     private static readonly TimeSpan s_samplePeriod = TimeSpan.FromMilliseconds(20);
     private static readonly Floor s_start = new("start", MeasureStartAsync);
 
-    /// <summary>Adds a step for a command on the installation's data, whose work does not depend on their size.</summary>
+    /// <summary>
+    /// Adds a step for a command on the installation's data, whose work does not depend on their size.
+    /// </summary>
     public static Task MeasureAsync(Installation site, string name, params string[] arguments) =>
         MeasureAsync(site, new(name, s_start, Interface.Command), items: 1, site.Api.DataPath, arguments);
 

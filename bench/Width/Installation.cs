@@ -83,7 +83,9 @@ internal sealed class Installation : IAsyncDisposable
     public Task MeasureGetAsync(string name, string path, Interface by = Interface.Api) =>
         MeasureReadAsync(new(name, Floor.Request, by), () => GetBytesAsync(path));
 
-    /// <summary>Records a cost or a failure. The workload goes on, because an earlier version lacks some steps.</summary>
+    /// <summary>
+    /// Records a cost or a failure. The workload goes on, because an earlier version lacks some steps.
+    /// </summary>
     public async Task RecordAsync(Step step, Func<Task<Cost>> measure)
     {
         try
@@ -97,7 +99,9 @@ internal sealed class Installation : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends content or JSON with the admin token, and returns the JSON of a successful answer, if any.</summary>
+    /// <summary>
+    /// Sends content or JSON with the admin token, and returns the JSON of a successful answer, if any.
+    /// </summary>
     public Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null) =>
         SendAsync(Staff, method, path, body, token: null);
 

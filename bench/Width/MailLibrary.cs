@@ -6,7 +6,9 @@ using MimeKit;
 
 namespace Actors.Bench.Width;
 
-/// <summary>Sends emails with MailKit alone, on one connection. The CPU time includes that of the receiving sink.</summary>
+/// <summary>
+/// Sends emails with MailKit alone, on one connection. The CPU time includes that of the receiving sink.
+/// </summary>
 internal static class MailLibrary
 {
     private const int Emails = 2_000;

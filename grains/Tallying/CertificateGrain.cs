@@ -32,7 +32,9 @@ internal sealed partial class CertificateGrain(
     /// <summary>The certificate's row, and the check-in state in its newest log row.</summary>
     private StoredCertificate _state = null!;
 
-    /// <summary>Whether the activation has just read the state, and has not yet served the call that caused it.</summary>
+    /// <summary>
+    /// Whether the activation has just read the state, and has not yet served the call that caused it.
+    /// </summary>
     private bool _isJustLoaded;
 
     private readonly PassageCache _passages = decider.CreatePassageCache();

@@ -16,7 +16,9 @@ internal sealed partial class WorkbookInspector
     private const string StrictRelationshipsNamespace = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private const string WorkbookZipEntry = "xl/workbook.xml";
 
-    /// <summary>A cell takes about 50 bytes of XML, so this leaves room for <see cref="RowCollector.MaxCells"/>.</summary>
+    /// <summary>
+    /// A cell takes about 50 bytes of XML, so this leaves room for <see cref="RowCollector.MaxCells"/>.
+    /// </summary>
     private const int MaxUnpackedBytes = 320 << 20;
 
     /// <summary>The memory that a shared string takes besides its characters.</summary>

@@ -12,7 +12,9 @@ internal sealed class ImportBudget(long capacityBytes)
     private const int BytesPerPermit = 1 << 10;
     private const int MaxQueued = 100;
 
-    /// <summary>A row can take 20 bytes in a file, and 2 kB in a plan with the record that it is compared with.</summary>
+    /// <summary>
+    /// A row can take 20 bytes in a file, and 2 kB in a plan with the record that it is compared with.
+    /// </summary>
     private const int MemoryPerFileByte = 100;
 
     /// <summary>The estimate for a file at the limits of size and rows.</summary>

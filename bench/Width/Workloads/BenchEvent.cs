@@ -44,7 +44,9 @@ internal sealed class BenchEvent(Installation site, string slug, string reader)
         Installation.Expect(result, "saved", people.Length);
     }
 
-    /// <summary>Waits until the attendee list is complete, and checks the number of attendees that match a query.</summary>
+    /// <summary>
+    /// Waits until the attendee list is complete, and checks the number of attendees that match a query.
+    /// </summary>
     public async Task ExpectAttendeesAsync(int count, string query = "") =>
         Installation.Expect(await site.GetAsync($"{Route}/certificates?limit=1&{query}"), "total", count);
 

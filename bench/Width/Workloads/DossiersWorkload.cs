@@ -1,6 +1,8 @@
 namespace Actors.Bench.Width.Workloads;
 
-/// <summary>An office gets dossiers from a source and by upload, follows their alerts, and has permits checked.</summary>
+/// <summary>
+/// An office gets dossiers from a source and by upload, follows their alerts, and has permits checked.
+/// </summary>
 internal sealed class DossiersWorkload : IWorkload
 {
     private const int FirstNumber = 1_000_000;

@@ -42,7 +42,9 @@ internal sealed class MeetingIndexer(
         }
     }
 
-    /// <summary>Removes the meeting's dates and its conference, and returns the statements that remove the rest.</summary>
+    /// <summary>
+    /// Removes the meeting's dates and its conference, and returns the statements that remove the rest.
+    /// </summary>
     public async Task<IEnumerable<SqlStatement>> PrepareRemovalAsync(Guid meetingId)
     {
         await events.RemoveAsync(meetingId, CancellationToken.None);

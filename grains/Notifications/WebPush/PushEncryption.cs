@@ -12,7 +12,9 @@ internal static class PushEncryption
     private const int RecordSize = 4_096;
     private const byte LastRecordDelimiter = 2;
 
-    /// <summary>The salt, the record size, and the sender's public key after its length (RFC 8188, section 2.1).</summary>
+    /// <summary>
+    /// The salt, the record size, and the sender's public key after its length (RFC 8188, section 2.1).
+    /// </summary>
     private const int HeaderBytes = SaltBytes + sizeof(int) + 1 + EcPoints.EncodedLength;
 
     /// <summary>Encrypts with a new key pair and a new salt, as the RFC requires for each message.</summary>

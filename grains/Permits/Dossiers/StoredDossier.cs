@@ -177,7 +177,9 @@ internal sealed record StoredDossier(
     /// <summary>Keeps every undo from changing the permit. Returns the same instance if none could.</summary>
     public StoredDossier CloseImports() => Imports.IsEmpty ? this : KeepLastImports(0);
 
-    /// <summary>Returns whether an import has supplied the current values, and no later one has confirmed them.</summary>
+    /// <summary>
+    /// Returns whether an import has supplied the current values, and no later one has confirmed them.
+    /// </summary>
     public bool CanUndo(Guid importId) => Imports is [.., { ConfirmedBy: null } last] && last.ImportId == importId;
 
     /// <summary>Remembers what an import has read, unless the permit no longer has the values that it saw.</summary>

@@ -188,7 +188,9 @@ public sealed class PermitImportPlanner
         );
     }
 
-    /// <summary>Puts each row in the place of its line. A copy for each step would hold a large plan several times.</summary>
+    /// <summary>
+    /// Puts each row in the place of its line. A copy for each step would hold a large plan several times.
+    /// </summary>
     private static void Replace(PlannedPermit[] plan, IEnumerable<PlannedPermit> rows)
     {
         var places = plan.Index().ToDictionary(item => item.Item.Row.Source.Line, item => item.Index);

@@ -49,7 +49,9 @@ internal sealed class PermitUpdates(ImportTable table, ImportedKinds kinds, bool
             .Concat(DetailColumns.ListChanges(table, old, entry));
 
     /// <param name="permits">The rows of each permit, with the oldest term first.</param>
-    /// <remarks>Enumerate the result once. It empties the list, so that each plan takes the memory of its rows.</remarks>
+    /// <remarks>
+    /// Enumerate the result once. It empties the list, so that each plan takes the memory of its rows.
+    /// </remarks>
     public IEnumerable<PlannedPermit> Plan(List<List<MatchedRow>> permits, QuestionList questions)
     {
         PermitTermRows.Ask(permits, today, questions);

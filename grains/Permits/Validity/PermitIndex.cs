@@ -1,6 +1,8 @@
 namespace Actors.Permits;
 
-/// <summary>Finds the permits of a list by a key, in the order of the list. It is built when it is first used.</summary>
+/// <summary>
+/// Finds the permits of a list by a key, in the order of the list. It is built when it is first used.
+/// </summary>
 /// <remarks>
 /// It keeps 8 bytes for each permit, and derives the keys of those with the right hash again. An
 /// <see cref="ILookup{TKey, TElement}"/> takes about 150, and an import needs a dozen for a list of 100,000.

@@ -13,7 +13,9 @@ internal sealed class KnownMemberLoader(
     /// <summary>More lookups than this cost as much as reading a large list.</summary>
     private const int MaxLookups = 50_000;
 
-    /// <summary>A row is about two members at most, so a list of this many per row is more than twice the file.</summary>
+    /// <summary>
+    /// A row is about two members at most, so a list of this many per row is more than twice the file.
+    /// </summary>
     private const int MinMembersPerRow = 4;
 
     /// <summary>Enough absent members for the names in a question, with the sample member to spare.</summary>

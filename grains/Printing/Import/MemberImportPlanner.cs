@@ -3,7 +3,9 @@ using Actors.Importing;
 namespace Actors.Printing;
 
 /// <summary>Decides what an import does with each row and each stored member. It is a pure function.</summary>
-/// <remarks>Its lists and dictionaries change in place, because copies of 100,000 rows would fill a small heap.</remarks>
+/// <remarks>
+/// Its lists and dictionaries change in place, because copies of 100,000 rows would fill a small heap.
+/// </remarks>
 public static class MemberImportPlanner
 {
     public static MemberImportPlan Plan(ImportTable table, KnownMembers known, DateOnly today)

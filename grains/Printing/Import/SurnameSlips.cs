@@ -1,7 +1,9 @@
 namespace Actors.Printing;
 
 /// <summary>Finds the members whose surnames may be a slip from another.</summary>
-/// <remarks>A surname has a key for each letter, so a lookup with a list per key would take a kilobyte per member.</remarks>
+/// <remarks>
+/// A surname has a key for each letter, so a lookup with a list per key would take a kilobyte per member.
+/// </remarks>
 internal sealed class SurnameSlips
 {
     private readonly IReadOnlyList<PrintOwner> _members;

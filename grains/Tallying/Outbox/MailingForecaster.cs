@@ -1,6 +1,8 @@
 namespace Actors.Tallying.Outbox;
 
-/// <summary>Reads what a <see cref="MailingForecast"/> needs: the waiting emails of all mailings, and their pace.</summary>
+/// <summary>
+/// Reads what a <see cref="MailingForecast"/> needs: the waiting emails of all mailings, and their pace.
+/// </summary>
 public sealed class MailingForecaster(Tables tables, MailThrottle throttle)
 {
     private static readonly string s_isWaiting =

@@ -2,7 +2,9 @@ using Actors.Http;
 
 namespace Actors.Mail;
 
-/// <summary>The queue's connections to the mail server, which stay open between emails. It is not thread-safe.</summary>
+/// <summary>
+/// The queue's connections to the mail server, which stay open between emails. It is not thread-safe.
+/// </summary>
 /// <remarks>
 /// Microsoft 365 allows an account three connections. Only the process with the queue's lease therefore opens any, and
 /// its third is the <see cref="SharedConnectionSlot"/>. The lease is given up with the last connection, so that another
@@ -32,7 +34,9 @@ internal sealed class MailConnections(
     private int _reducedCount = MaxCount;
     private long _reducedTimestamp;
 
-    /// <summary>While one is, call <see cref="MaintainAsync"/> once per <see cref="MailLease.RenewalInterval"/>.</summary>
+    /// <summary>
+    /// While one is, call <see cref="MaintainAsync"/> once per <see cref="MailLease.RenewalInterval"/>.
+    /// </summary>
     public bool IsAnyOpen => _open.Count > 0;
 
     /// <summary>Whether another process was sending when this one last tried.</summary>
@@ -107,8 +111,12 @@ internal sealed class MailConnections(
         }
     }
 
-    /// <summary>Renews the leases, and closes the connections that are idle or that this process may not keep.</summary>
-    /// <param name="keepsFirst">Whether emails are waiting for their turn, so that one connection stays signed in.</param>
+    /// <summary>
+    /// Renews the leases, and closes the connections that are idle or that this process may not keep.
+    /// </summary>
+    /// <param name="keepsFirst">
+    /// Whether emails are waiting for their turn, so that one connection stays signed in.
+    /// </param>
     public async Task MaintainAsync(bool keepsFirst, CancellationToken cancellationToken)
     {
         var hasLease = IsAnyOpen && await _lease.TryHoldAsync(cancellationToken);

@@ -1,6 +1,8 @@
 namespace Actors.Mail;
 
-/// <summary>Makes one attempt to send a claimed email: it reviews it, builds it and hands it to the mail server.</summary>
+/// <summary>
+/// Makes one attempt to send a claimed email: it reviews it, builds it and hands it to the mail server.
+/// </summary>
 internal sealed class MailDelivery(MailReviews reviews, MailIdentity identity, TimeProvider time)
 {
     /// <summary>Sends an email as it is true now. Returns null if it was recalled instead.</summary>

@@ -24,7 +24,9 @@ internal sealed partial class MailSender(
     /// <summary>The number of consecutive emails over which the speed is measured.</summary>
     private const int EmailsPerMeasurement = 50;
 
-    /// <summary>How long a stop waits for the current emails, which could arrive twice if it interrupted them.</summary>
+    /// <summary>
+    /// How long a stop waits for the current emails, which could arrive twice if it interrupted them.
+    /// </summary>
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_maxPollInterval = SignalBus.SafetyInterval;
     private static readonly TimeSpan s_mailServerCheckInterval = TimeSpan.FromSeconds(5);
@@ -61,7 +63,9 @@ internal sealed partial class MailSender(
         }
     }
 
-    /// <summary>Sends emails until none may be sent or the mail server has a fault. Returns how many it tried.</summary>
+    /// <summary>
+    /// Sends emails until none may be sent or the mail server has a fault. Returns how many it tried.
+    /// </summary>
     internal async Task<int> SendDueAsync(CancellationToken cancellationToken)
     {
         if (await throttle.FindNextTurnAsync(cancellationToken) is not { } turnAt || turnAt > time.GetUtcNow())
@@ -194,7 +198,9 @@ internal sealed partial class MailSender(
         return true;
     }
 
-    /// <summary>Waits until an attempt ends, or a turn or a renewal may be due. Returns false if none is in progress.</summary>
+    /// <summary>
+    /// Waits until an attempt ends, or a turn or a renewal may be due. Returns false if none is in progress.
+    /// </summary>
     private async Task<bool> WaitForAttemptAsync(Run run)
     {
         if (run.Attempts.Count == 0)
@@ -221,7 +227,9 @@ internal sealed partial class MailSender(
         }
     }
 
-    /// <summary>Sends an email and stores the result. Returns null if it was recalled or needs another connection.</summary>
+    /// <summary>
+    /// Sends an email and stores the result. Returns null if it was recalled or needs another connection.
+    /// </summary>
     /// <param name="previous">An attempt that must end first.</param>
     private async Task<SmtpResult?> AttemptAsync(
         MailConnection connection,

@@ -32,7 +32,9 @@ public sealed class MailThrottle(
         return pause is not null && await mails.GetNextDueTimeAsync(cancellationToken) is not null ? pause : null;
     }
 
-    /// <summary>Returns the pace of mailings, or null if sending is switched off or the mail server has a fault.</summary>
+    /// <summary>
+    /// Returns the pace of mailings, or null if sending is switched off or the mail server has a fault.
+    /// </summary>
     public async Task<MailingPace?> FindPaceAsync(CancellationToken cancellationToken)
     {
         var server = mailServer.Current;

@@ -32,7 +32,9 @@ internal sealed record MailUsage(string Account, ImmutableArray<MailUsage.Hour> 
         return this with { Hours = hours };
     }
 
-    /// <summary>Returns the first time, not before <paramref name="from"/>, at which the count is below a limit.</summary>
+    /// <summary>
+    /// Returns the first time, not before <paramref name="from"/>, at which the count is below a limit.
+    /// </summary>
     /// <param name="limit">At least 1, or null for no limit.</param>
     public DateTimeOffset FindRoom(int? limit, DateTimeOffset from) =>
         Hours

@@ -1,6 +1,8 @@
 namespace Actors.Mail;
 
-/// <summary>This process's hold on some of the cluster's connections to the mail server. It is not thread-safe.</summary>
+/// <summary>
+/// This process's hold on some of the cluster's connections to the mail server. It is not thread-safe.
+/// </summary>
 internal sealed class MailLease(string name, TimeSpan duration, LeaseStore leases, TimeProvider time)
 {
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(5);

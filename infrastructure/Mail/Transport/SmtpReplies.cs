@@ -73,7 +73,9 @@ public static class SmtpReplies
             + "|^(501|555|556) |restricted characters|could not deliver mail to"
     );
 
-    /// <summary>A recipient's full mailbox is reported at RCPT, or with the code 552 (RFC 5321, section 4.2.2).</summary>
+    /// <summary>
+    /// A recipient's full mailbox is reported at RCPT, or with the code 552 (RFC 5321, section 4.2.2).
+    /// </summary>
     private static readonly Regex s_sendersMailboxFull = Pattern(@"^554 5\.2\.2 ");
 
     private static readonly Regex s_size = Pattern(

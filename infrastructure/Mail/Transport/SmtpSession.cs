@@ -85,7 +85,9 @@ public sealed class SmtpSession : IDisposable
         return await SendOnceAsync(request, cancellationToken);
     }
 
-    /// <summary>Keeps the mail server from closing an idle connection. If it has, the next email opens another.</summary>
+    /// <summary>
+    /// Keeps the mail server from closing an idle connection. If it has, the next email opens another.
+    /// </summary>
     public async Task KeepAliveAsync(CancellationToken cancellationToken)
     {
         if (!_client.IsConnected)

@@ -3,7 +3,9 @@ using System.Net.Sockets;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Passes IMAP on to a local server. It counts and drops connections, and can refuse to fetch emails.</summary>
+/// <summary>
+/// Passes IMAP on to a local server. It counts and drops connections, and can refuse to fetch emails.
+/// </summary>
 internal sealed class ImapRelay : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, port: 0);

@@ -29,7 +29,9 @@ public sealed class TestOutbox(TimeProvider time)
 
     private Tables Tables => _services.GetRequiredService<Tables>();
 
-    /// <summary>Sends the due emails with a new sender, as another process would. Returns the number of attempts.</summary>
+    /// <summary>
+    /// Sends the due emails with a new sender, as another process would. Returns the number of attempts.
+    /// </summary>
     public async Task<int> SendDueAsync(MailOptions options)
     {
         await using var sender = CreateSender(options);

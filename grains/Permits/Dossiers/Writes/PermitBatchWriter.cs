@@ -2,7 +2,9 @@ using Actors.Privacy;
 
 namespace Actors.Permits;
 
-/// <summary>Changes many entered permits with one read and one transaction, and without activating their grains.</summary>
+/// <summary>
+/// Changes many entered permits with one read and one transaction, and without activating their grains.
+/// </summary>
 /// <remarks>
 /// It makes the decisions of <see cref="DossierGrain"/>, and its writes have the same version check. A permit goes to
 /// its grain if the change reaches beyond its own rows, as with a certificate or a new holder, or if it has a conflict.

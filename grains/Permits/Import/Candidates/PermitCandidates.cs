@@ -77,7 +77,9 @@ public sealed class PermitCandidates(Tables tables, PermitRegister register)
         }
     }
 
-    /// <remarks>A page is one text, because the driver takes longer for a row than the comparison of its keys.</remarks>
+    /// <remarks>
+    /// A page is one text, because the driver takes longer for a row than the comparison of its keys.
+    /// </remarks>
     private async Task VisitAllAsync(Action<long, int[]> visit, CancellationToken cancellationToken)
     {
         var pages = KeysetPaging.ReadAsync<KeyPage>(previous =>

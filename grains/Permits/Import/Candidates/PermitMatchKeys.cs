@@ -11,7 +11,9 @@ namespace Actors.Permits;
 /// </remarks>
 internal static class PermitMatchKeys
 {
-    /// <summary>The number of keys at the start of a permit's list that stand for its holder and its reference.</summary>
+    /// <summary>
+    /// The number of keys at the start of a permit's list that stand for its holder and its reference.
+    /// </summary>
     public const int RelationCount = 2;
 
     private const int ShortNamePart = 2;

@@ -236,7 +236,9 @@ public sealed class RegisterStore(Tables tables)
             }
         }
 
-        /// <remarks>The holder of a link could otherwise type another person's name, and get that person's dates.</remarks>
+        /// <remarks>
+        /// The holder of a link could otherwise type another person's name, and get that person's dates.
+        /// </remarks>
         protected string? GetIdentity(TicketHolder holder) =>
             IsSelfNamed ? null : AttendanceRules.GetIdentity(holder.Name.Full, Recipient ?? "");
     }

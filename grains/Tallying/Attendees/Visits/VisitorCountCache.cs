@@ -2,8 +2,12 @@ using System.Collections.Concurrent;
 
 namespace Actors.Tallying.Attendees;
 
-/// <summary>Remembers the visitors of periods that are not stored, until something changes that they depend on.</summary>
-/// <remarks>Those are the period's arrivals, and the tickets that have arrived, which decide who is one person.</remarks>
+/// <summary>
+/// Remembers the visitors of periods that are not stored, until something changes that they depend on.
+/// </summary>
+/// <remarks>
+/// Those are the period's arrivals, and the tickets that have arrived, which decide who is one person.
+/// </remarks>
 internal sealed class VisitorCountCache(ArrivalStore arrivals, VisitorCounter counter)
 {
     private const int MaxPeriods = 1_000;

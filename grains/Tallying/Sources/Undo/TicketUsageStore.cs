@@ -52,7 +52,9 @@ public sealed class TicketUsageStore(Tables tables)
         return await tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
     }
 
-    /// <summary>Returns when those of the certificates that exist last changed, and whether they were replaced.</summary>
+    /// <summary>
+    /// Returns when those of the certificates that exist last changed, and whether they were replaced.
+    /// </summary>
     public ValueTask<ImmutableArray<SelectedTicket>> ListSelectedAsync(
         IEnumerable<Guid> ids,
         CancellationToken cancellationToken

@@ -6,7 +6,9 @@ internal sealed record TicketSearch(Guid? SessionId, TicketSearchKind Kind, stri
 /// <summary>What the text of a <see cref="TicketSearch"/> is.</summary>
 internal enum TicketSearchKind
 {
-    /// <summary>A name, for which <see cref="SimilarNames"/> or <see cref="ResemblingNames"/> may find others.</summary>
+    /// <summary>
+    /// A name, for which <see cref="SimilarNames"/> or <see cref="ResemblingNames"/> may find others.
+    /// </summary>
     LikeName,
 
     /// <summary>The digits of a ticket number, which may be stored with a prefix or a format.</summary>

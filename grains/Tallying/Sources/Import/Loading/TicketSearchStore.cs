@@ -133,7 +133,9 @@ public sealed class TicketSearchStore(Tables tables)
         return $"({hasEdge} AND {string.Join(" + ", hits)} >= 2)";
     }
 
-    /// <summary>Returns two parts of a word's edges. One typo cannot change both, because a letter parts them.</summary>
+    /// <summary>
+    /// Returns two parts of a word's edges. One typo cannot change both, because a letter parts them.
+    /// </summary>
     private static string[] ListHalves(string word)
     {
         var start = Math.Min(word.Length / 2, ResemblingNames.EdgeLength);
@@ -191,7 +193,9 @@ public sealed class TicketSearchStore(Tables tables)
 
     private sealed record MetadataRow(Guid Certificate, long Change, string Metadata);
 
-    /// <summary>Builds conditions that hold if a column fits any of several texts, and collects their patterns.</summary>
+    /// <summary>
+    /// Builds conditions that hold if a column fits any of several texts, and collects their patterns.
+    /// </summary>
     private sealed class LikeConditions(Dictionary<string, object?> parameters)
     {
         public Dictionary<string, object?> Parameters => parameters;
