@@ -33,7 +33,7 @@ internal sealed record MailUsage(string Account, ImmutableArray<MailUsage.Hour> 
     }
 
     /// <summary>
-    /// Returns the first time, not before <paramref name="from"/>, at which the count is below a limit.
+    /// Returns the first time, not before <paramref name="from"/>, at which the daily limit allows another email.
     /// </summary>
     /// <param name="limit">At least 1, or null for no limit.</param>
     public DateTimeOffset FindRoom(int? limit, DateTimeOffset from) =>

@@ -9,8 +9,8 @@ namespace Actors.Storage;
 /// still test those that it gets. On PostgreSQL, it passes all rows.
 /// </summary>
 /// <remarks>
-/// A word passes if it occurs in the <see cref="NameKey"/> of the text, read as plain text or as JSON. It may leave out
-/// whole runs of letters and digits, as it does if it spans the first and the last name of a JSON object.
+/// A word passes if it occurs in the <see cref="NameKey"/> of the text, read as plain text or as JSON. A match may skip
+/// whole words of the text. For example, "adalovelace" passes <c>{"first":"Ada","last":"Lovelace"}</c>.
 /// <para>
 /// The algorithm is Shift-And (bitap), which tracks each letter of each word in one bit. Its tables are passed as a
 /// parameter, so the SQL function has no state.

@@ -44,7 +44,8 @@ internal sealed class SharedWaitReader(
     {
         try
         {
-            // The hint applies only to a new activation, so the grain has a new key.
+            // Orleans follows a placement hint only when it activates a grain, so a random key makes it activate one
+            // on this silo.
             RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
             var waits = await grains
                 .GetProbeGrain(Guid.NewGuid())

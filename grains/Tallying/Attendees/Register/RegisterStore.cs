@@ -237,7 +237,8 @@ public sealed class RegisterStore(Tables tables)
         }
 
         /// <remarks>
-        /// The holder of a link could otherwise type another person's name, and get that person's dates.
+        /// A name that the attendee typed on the ticket's page identifies no one. Otherwise, typing another
+        /// person's name would credit the attendee with that person's attendance.
         /// </remarks>
         protected string? GetIdentity(TicketHolder holder) =>
             IsSelfNamed ? null : AttendanceRules.GetIdentity(holder.Name.Full, Recipient ?? "");

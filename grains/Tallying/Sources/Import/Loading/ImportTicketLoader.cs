@@ -73,7 +73,7 @@ public sealed class ImportTicketLoader(ImportTicketStore store, TicketSearchStor
             var plan = ImportPlanner.Plan(AttendeeFileReader.Read(table, known), known);
             lookups.AddKeysOf(plan, known);
 
-            // Keys come first, because a row that they match needs no search.
+            // Look up indexed keys, such as barcodes, first. A row that one matches needs no slow search by name.
             var closedSessions = known
                 .Sessions.Values.Where(session => session.End <= known.Now && !lookups.Sessions.Contains(session.Id))
                 .Select(session => session.Id);
