@@ -12,6 +12,12 @@ public sealed class PictureFile : IDisposable
     /// <summary>A JPEG can be decoded at any multiple of an eighth of its size, which saves memory and time.</summary>
     private const float JpegScaleSteps = 8;
 
+    /// <summary>A PNG cannot be decoded at a smaller size, so a larger one is decoded and reduced in strips.</summary>
+    private const int MaxPixelsPerStrip = 12_500_000;
+
+    /// <summary>The rows of the result by which strips overlap, so that the filter leaves no seam.</summary>
+    private const int StripOverlap = 4;
+
     private readonly SKCodec _codec;
     private readonly SKEncodedOrigin _orientation;
 
@@ -49,16 +55,23 @@ public sealed class PictureFile : IDisposable
     public SKBitmap Decode(int maxLength)
     {
         var scale = Bitmaps.GetScaleToFit(Size, maxLength, maxLength);
-        using var stored = DecodeAtLeast(scale);
         var size = Bitmaps.Scale(Size, scale);
         var isSideways = _orientation >= SKEncodedOrigin.LeftTop;
         var upright = isSideways
             ? Bitmaps.Create(size.Height, size.Width, SKColors.Transparent)
             : Bitmaps.Create(size.Width, size.Height, SKColors.Transparent);
-        using var canvas = new SKCanvas(upright);
-        canvas.SetMatrix(GetUprightMatrix(upright.Width, upright.Height));
-        Bitmaps.Draw(canvas, stored, SKRect.Create(size));
-        return upright;
+        try
+        {
+            using var canvas = new SKCanvas(upright);
+            canvas.SetMatrix(GetUprightMatrix(upright.Width, upright.Height));
+            DrawInStrips(canvas, size, scale);
+            return upright;
+        }
+        catch (InvalidDataException)
+        {
+            upright.Dispose();
+            throw;
+        }
     }
 
     public void Dispose() => _codec.Dispose();
@@ -77,13 +90,45 @@ public sealed class PictureFile : IDisposable
             || (start.StartsWith("RIFF"u8) && start.EndsWith("WEBP"u8));
     }
 
-    private SKBitmap DecodeAtLeast(double scale)
+    private void DrawInStrips(SKCanvas canvas, SKSizeI size, double scale)
     {
-        var size = _codec.GetScaledDimensions(MathF.Ceiling((float)scale * JpegScaleSteps) / JpegScaleSteps);
-        var bitmap = new SKBitmap(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Premul);
+        var decoded = _codec.GetScaledDimensions(MathF.Ceiling((float)scale * JpegScaleSteps) / JpegScaleSteps);
+        var ratio = (float)decoded.Height / size.Height;
+        var rowsPerStrip = MaxPixelsPerStrip / decoded.Width;
+        var step =
+            _codec.EncodedFormat is SKEncodedImageFormat.Png
+                ? Math.Max(1, (int)(rowsPerStrip / ratio))
+                : size.Height;
+        for (var top = 0; top < size.Height; top += step)
+        {
+            var first = Math.Max(0, (int)((top - StripOverlap) * ratio));
+            var end = (int)Math.Min(decoded.Height, ((double)top + step + StripOverlap) * ratio);
+            using var strip = DecodeRows(decoded, first, end);
+            canvas.Save();
+            canvas.ClipRect(SKRect.Create(0, top, size.Width, step));
+            Bitmaps.Draw(canvas, strip, new SKRect(0, first / ratio, size.Width, end / ratio));
+            canvas.Restore();
+        }
+    }
+
+    private SKBitmap DecodeRows(SKSizeI size, int first, int end)
+    {
+        var bitmap = new SKBitmap(size.Width, end - first, SKColorType.Rgba8888, SKAlphaType.Premul);
 
         // Only the decoder gets the colour space. It applies the file's profile, and the encoders then write none.
-        var result = _codec.GetPixels(bitmap.Info.WithColorSpace(SKColorSpace.CreateSrgb()), bitmap.GetPixels());
+        var whole = bitmap.Info.WithSize(size).WithColorSpace(SKColorSpace.CreateSrgb());
+        SKCodecResult result;
+        if (bitmap.Height == size.Height)
+        {
+            result = _codec.GetPixels(whole, bitmap.GetPixels());
+        }
+        else
+        {
+            var rows = new SKCodecOptions(new SKRectI(0, first, size.Width, end));
+            result = _codec.StartIncrementalDecode(whole, bitmap.GetPixels(), bitmap.RowBytes, rows);
+            result = result is SKCodecResult.Success ? _codec.IncrementalDecode() : result;
+        }
+
         if (result is not SKCodecResult.Success)
         {
             bitmap.Dispose();

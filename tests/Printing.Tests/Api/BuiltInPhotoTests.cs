@@ -80,6 +80,27 @@ public sealed class BuiltInPhotoTests(PrintApi api)
         Assert.Equal(new SKSizeI(3508, 2631), printed.Info.Size);
     }
 
+    [Fact]
+    public void Decode_PngOfSeveralStrips_KeepsEachRowInItsPlace()
+    {
+        using var stored = new SKBitmap(4_000, 7_680, SKColorType.Gray8, SKAlphaType.Opaque);
+        for (var row = 0; row < stored.Height; row++)
+        {
+            stored.GetPixelSpan().Slice(row * stored.RowBytes, stored.Width).Fill((byte)(row / 30));
+        }
+
+        using var file = new MemoryStream(Bitmaps.ToPng(stored));
+        using var picture = PictureFile.Open(file);
+
+        using var reduced = picture.Decode(maxLength: 768);
+
+        Assert.All(Enumerable.Range(0, reduced.Height), row =>
+        {
+            Assert.Equal(255, reduced.GetPixel(200, row).Alpha);
+            Assert.Equal(row / 3, reduced.GetPixel(200, row).Red, tolerance: 1.0);
+        });
+    }
+
     [Theory]
     [InlineData(false, 200, 0)]
     [InlineData(true, 60, 60)]

@@ -98,7 +98,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task PrintPicture_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(8_300, 16_000, "too many pixels", (server, side) => PrintAsync(server, "a.png", CreatePng(side)));
+        TryAsync(8_300, 16_000, "70 megapixels", (server, side) => PrintAsync(server, "a.png", CreatePng(side)));
 
     [Fact]
     public Task LogoPixels_WorksBelow_AndIsNamedAbove() =>

@@ -88,7 +88,10 @@ const messages = {
     ),
   'rights-managed': () =>
     L('This PDF is locked by rights management. Ask its author for an unprotected copy.'),
-  'photo-too-large': () => L('This picture has too many pixels. Send a smaller copy or a screenshot.'),
+  'photo-too-large': () =>
+    L(
+      'This picture has too many pixels: the limit is 70 megapixels, or less for some JPEG files. Send a smaller copy or a screenshot.',
+    ),
   'photo-format': () =>
     L('This kind of picture cannot be printed here. Export it as a JPEG, or send a screenshot.'),
   truncated: () =>

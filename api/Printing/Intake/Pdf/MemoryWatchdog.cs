@@ -10,8 +10,8 @@ internal sealed class MemoryWatchdog : IDisposable
     /// <summary>The exit code of a worker that exceeded the limit. No crash has this code.</summary>
     public const int ExitCode = 75;
 
-    /// <summary>A PNG of 50 megapixels fits, and a JPEG of 70 unless it is progressive.</summary>
-    private const long MaxResidentBytes = 384 << 20;
+    /// <summary>Every picture within the limit on pixels fits, except a large progressive JPEG.</summary>
+    private static readonly long s_maxResidentBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes * 3 / 2;
 
     /// <summary>A decoder fills only a few megabytes in this time.</summary>
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(5);
@@ -22,7 +22,7 @@ internal sealed class MemoryWatchdog : IDisposable
 
     private static void Check(object? state)
     {
-        if (Environment.WorkingSet > MaxResidentBytes)
+        if (Environment.WorkingSet > s_maxResidentBytes)
         {
             Environment.Exit(ExitCode);
         }

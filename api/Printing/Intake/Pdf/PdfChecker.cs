@@ -6,7 +6,6 @@ namespace Actors.Api.Printing;
 /// <summary>A worker process that checks one PDF at a time, with limits on memory and CPU time.</summary>
 internal sealed class PdfChecker(Process process) : IDisposable
 {
-    private const string HeapLimitBytesHex = "0x10000000";
     private const int MaxErrorLength = 1_000;
 
     /// <summary>
@@ -77,7 +76,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
             start.Environment.Remove(name);
         }
 
-        start.Environment["DOTNET_GCHeapHardLimit"] = HeapLimitBytesHex;
+        start.Environment["DOTNET_GCHeapHardLimit"] = $"0x{WorkerMemory.HeapBytes:X}";
         start.Environment["DOTNET_gcConcurrent"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";
         return new PdfChecker(

@@ -8,8 +8,6 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheckerPool> logger) : IDisposable
 {
-    private const int MaxWorkers = 4;
-
     private const int MaxQueued = 1_000;
 
     /// <summary>
@@ -19,8 +17,8 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_cpuTimePerPhoto = TimeSpan.FromSeconds(15);
 
-    private readonly FairQueue _queue = new(MaxWorkers, MaxQueued, sender =>
-        sender == TrustedClients ? MaxWorkers - 1 : 1
+    private readonly FairQueue _queue = new(WorkerMemory.WorkerCount, MaxQueued, sender =>
+        sender == TrustedClients ? Math.Max(1, WorkerMemory.WorkerCount - 1) : 1
     );
     private readonly ConcurrentStack<PdfChecker> _idleCheckers = new();
     private readonly ConcurrentDictionary<PdfChecker, bool> _allCheckers = new();
@@ -56,6 +54,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     {
         using var lease = await _queue.TryAcquireAsync(sender, cancellationToken)
             ?? throw new TimeoutException("Too many files are waiting to be checked.");
+        WorkerMemory.MakeRoom();
         PdfChecker? checker = null;
         try
         {

@@ -19,6 +19,7 @@ public static partial class PdfWorker
 
     public static int Run()
     {
+        WorkerMemory.YieldToApiProcess();
         try
         {
             while (Console.In.ReadLine() is { } line)
@@ -41,7 +42,7 @@ public static partial class PdfWorker
     private static PdfCheckResult Convert(string path, PhotoLayout layout)
     {
         // Return the heap that earlier PDFs have left, because it counts towards the limit.
-        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        WorkerMemory.ReleaseGarbage();
         using var watchdog = new MemoryWatchdog();
         return PhotoConverter.Convert(path, layout);
     }
