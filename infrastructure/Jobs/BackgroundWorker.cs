@@ -1,8 +1,14 @@
 namespace Actors.Jobs;
 
 /// <summary>The base class for work that runs until the process stops. A failure before that stops the process.</summary>
+/// <remarks>
+/// A lack of memory is the exception. It strikes any code that allocates while one request holds too much, and ends
+/// with that request, so the work starts again.
+/// </remarks>
 public abstract class BackgroundWorker : BackgroundService
 {
+    private static readonly TimeSpan s_waitForMemory = TimeSpan.FromSeconds(1);
+
     private RestoreGate? _gate;
 
     /// <summary>
@@ -24,12 +30,28 @@ public abstract class BackgroundWorker : BackgroundService
                 await _gate.WaitAsync(stoppingToken);
             }
 
-            await WorkAsync(stoppingToken);
+            while (!await TryWorkAsync(stoppingToken))
+            {
+                await Task.Delay(s_waitForMemory, TimeProvider.System, stoppingToken);
+            }
         }
         catch (Exception) when (stoppingToken.IsCancellationRequested)
         {
             // Interrupted work can fail in any way, such as with a closed connection, and the next start repeats it.
             // The host would turn the exception into a fatal error and a failure exit code.
+        }
+    }
+
+    private async Task<bool> TryWorkAsync(CancellationToken stoppingToken)
+    {
+        try
+        {
+            await WorkAsync(stoppingToken);
+            return true;
+        }
+        catch (Exception exception) when (Failures.IsOutOfMemory(exception))
+        {
+            return false;
         }
     }
 }

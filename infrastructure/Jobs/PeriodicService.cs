@@ -81,8 +81,7 @@ public abstract partial class PeriodicService(
                     timer.Sleep(until);
                 }
             }
-            catch (Exception exception)
-                when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
+            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
             {
                 var since = _failureStreak?.Since ?? time.GetUtcNow();
                 var count = (_failureStreak?.Count ?? 0) + 1;

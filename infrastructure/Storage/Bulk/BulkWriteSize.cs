@@ -13,6 +13,9 @@ public sealed class BulkWriteSize(Tables tables, TimeProvider time)
     /// <summary>Each call holds an activation in memory, and all must be answered within the timeout of a call.</summary>
     public const int MaxConcurrentCalls = 1_000;
 
+    /// <summary>A large batch of tickets takes about 50 MB while it is written and indexed.</summary>
+    private const long MinFreeBytesForLarge = 120 << 20;
+    private const int Medium = 1_000;
     private const int ProgressSteps = 20;
     private const long NoScan = long.MinValue;
 
@@ -21,10 +24,20 @@ public sealed class BulkWriteSize(Tables tables, TimeProvider time)
     private long _lastScanAt = NoScan;
 
     /// <summary>The most rows for one transaction.</summary>
-    public int Current => PrefersLarge ? Large : Small;
+    public int Current => PrefersLarge ? LargestThatFits : Small;
 
     /// <summary>How many records to change at once, if each needs a grain call or has rows in many tables.</summary>
     public int ConcurrentCalls => PrefersLarge ? MaxConcurrentCalls : FanOut.DefaultLimit;
+
+    private static int LargestThatFits
+    {
+        get
+        {
+            var memory = GC.GetGCMemoryInfo();
+            var freeBytes = memory.TotalAvailableMemoryBytes - memory.HeapSizeBytes + memory.FragmentedBytes;
+            return freeBytes < MinFreeBytesForLarge ? Medium : Large;
+        }
+    }
 
     private bool PrefersLarge
     {

@@ -26,6 +26,17 @@ public sealed class BackgroundWorkerTests
         await Assert.ThrowsAsync<IOException>(() => host.WaitForShutdownAsync(Cancellation));
     }
 
+    [Fact]
+    public async Task Run_WorkThatLacksMemory_StartsAgain()
+    {
+        using var worker = new StarvedWorker();
+
+        await worker.StartAsync(Cancellation);
+        await worker.ExecuteTask!;
+
+        Assert.Equal(2, worker.Runs);
+    }
+
     private static async Task<IHost> StartAsync(FailingWorker worker)
     {
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
@@ -34,6 +45,14 @@ public sealed class BackgroundWorkerTests
         await host.StartAsync(Cancellation);
         await worker.Started.Task;
         return host;
+    }
+
+    private sealed class StarvedWorker : BackgroundWorker
+    {
+        public int Runs { get; private set; }
+
+        protected override Task WorkAsync(CancellationToken stoppingToken) =>
+            ++Runs == 1 ? Task.FromException(new InsufficientMemoryException()) : Task.CompletedTask;
     }
 
     private sealed class FailingWorker : BackgroundWorker

@@ -15,7 +15,6 @@ public sealed class ImportBaselines
     private readonly IReadOnlyDictionary<Guid, byte[]> _stored;
     private readonly TicketLookups? _lookups;
     private readonly Dictionary<Guid, byte[]> _inherited = [];
-    private readonly Dictionary<Guid, string?> _identities = [];
     private readonly Dictionary<string, string> _sharedHashes = new(StringComparer.Ordinal);
     private Dictionary<string, Guid>? _certificatesByIdentity;
 
@@ -60,16 +59,7 @@ public sealed class ImportBaselines
         HashIdentity(row.Incoming.AddSession((row.Key with { TicketNumber = "" }).Identity));
 
     /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
-    internal string? FindIdentity(Guid certificate)
-    {
-        if (!_identities.TryGetValue(certificate, out var identity))
-        {
-            identity = ReadValue(certificate, IdentityKey);
-            _identities.Add(certificate, identity);
-        }
-
-        return identity;
-    }
+    internal string? FindIdentity(Guid certificate) => ReadValue(certificate, IdentityKey);
 
     /// <summary>Returns whether a ticket's row was cancelled or on hold in the last import.</summary>
     internal bool WasWithdrawn(Guid certificate) => ReadValue(certificate, ImportedValue.BlockedKey) is not null;
@@ -83,16 +73,14 @@ public sealed class ImportBaselines
     /// <summary>Returns how an identity was last imported, or null if it never was.</summary>
     internal LastRow? FindLastRow(string identity)
     {
-        // A replaced certificate keeps the baseline that it had then, so its replacement must come first.
-        _certificatesByIdentity ??= _tickets
-            .OrderBy(ticket => ticket.Revoked)
-            .Where(ticket => FindIdentity(ticket.Id) is not null)
-            .DistinctBy(ticket => FindIdentity(ticket.Id), StringComparer.Ordinal)
-            .ToDictionary(ticket => FindIdentity(ticket.Id)!, ticket => ticket.Id, StringComparer.Ordinal);
+        _certificatesByIdentity ??= IndexByIdentity();
         return _certificatesByIdentity.TryGetValue(HashIdentity(identity), out var certificate)
             ? new(ReadValue(certificate, ImportedValue.TypeKey) ?? NoTypeHash, IsValid: !WasWithdrawn(certificate))
             : null;
     }
+
+    /// <summary>Frees the index of <see cref="FindLastRow"/>, which builds it again if necessary.</summary>
+    internal void ReleaseIndex() => _certificatesByIdentity = null;
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
     /// <remarks>
@@ -161,6 +149,21 @@ public sealed class ImportBaselines
         writer.WriteEndObject();
         writer.Flush();
         return buffer.WrittenSpan;
+    }
+
+    private Dictionary<string, Guid> IndexByIdentity()
+    {
+        // A replaced certificate keeps the baseline that it had then, so its replacement must come first.
+        var certificates = new Dictionary<string, Guid>(_stored.Count, StringComparer.Ordinal);
+        foreach (var ticket in _tickets.OrderBy(ticket => ticket.Revoked))
+        {
+            if (FindIdentity(ticket.Id) is { } identity)
+            {
+                certificates.TryAdd(identity, ticket.Id);
+            }
+        }
+
+        return certificates;
     }
 
     private byte[]? FindJson(Guid certificate) =>

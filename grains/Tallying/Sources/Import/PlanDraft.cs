@@ -10,7 +10,7 @@ internal sealed class PlanDraft
 
     /// <summary>The positions of <see cref="Rows"/>.</summary>
     private List<int> _order;
-    private readonly Dictionary<Guid, int> _positionsByCertificate = [];
+    private readonly Dictionary<Guid, int> _positionsByCertificate;
     private List<CertificateInfo> _free;
     private int _takenWhenListed;
 
@@ -24,13 +24,14 @@ internal sealed class PlanDraft
     )
     {
         _rows = [.. rows];
+        _positionsByCertificate = new(_rows.Count);
         _order = [.. RepeatedRows.ListRemaining(_rows).Select(row => row.Position)];
         Table = context.Table;
         StatesValidity = context.StatesValidity;
         Known = known;
         Baselines = baselines;
         Questions = questions;
-        Tickets = new TicketIndex(known, baselines);
+        Tickets = new TicketIndex(known, baselines, known.IsEmpty ? [] : [.. _rows.Select(row => row.Key)]);
         Ids = new DerivedIds(Tickets, known.Secret);
         BarcodeOwners = new BarcodeOwners(_rows, Tickets, known.Secret);
         PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known);

@@ -34,13 +34,16 @@ internal sealed class LoadedTickets
         }
     }
 
-    public EventTickets ApplyTo(EventTickets known) =>
-        known with
+    public EventTickets ApplyTo(EventTickets known)
+    {
+        _baselines.TrimExcess();
+        return known with
         {
             Tickets = [.. _certificates.Values.OrderBy(row => row.Change).Select(row => row.Certificate)],
             Baselines = _baselines,
             WalkIns = _walkIns,
         };
+    }
 
     /// <summary>Returns an equal value that was seen recently. Frequent values soon return after a reset.</summary>
     private static T Share<T>(HashSet<T> seen, T value)

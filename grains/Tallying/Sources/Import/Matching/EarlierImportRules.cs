@@ -4,13 +4,17 @@ namespace Actors.Tallying.Sources;
 internal static class EarlierImportRules
 {
     /// <summary>Rows that differ only in their ticket type keep their identities if the file is reordered.</summary>
-    public static IEnumerable<PlannedRow> NumberEqualRowsAsBefore(PlanDraft draft) =>
-        draft
-            .Rows.Where(row => !row.HasUniqueKey)
-            .GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal)
+    public static IEnumerable<PlannedRow> NumberEqualRowsAsBefore(PlanDraft draft)
+    {
+        var renumbered = Occurrences
+            .Group(draft.Rows)
             .SelectMany(same => Occurrences.Number(same, draft.Baselines))
             .Where(pair => pair.Number != pair.Row.Occurrence)
-            .Select(pair => pair.Row with { Occurrence = pair.Number });
+            .Select(pair => pair.Row with { Occurrence = pair.Number })
+            .ToList();
+        draft.Baselines.ReleaseIndex();
+        return renumbered;
+    }
 
     /// <summary>
     /// Gives a row the ticket that it had in the last import, even if staff have since changed the name or the email

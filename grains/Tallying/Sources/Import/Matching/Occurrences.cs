@@ -3,6 +3,15 @@ namespace Actors.Tallying.Sources;
 /// <summary>Numbers the rows that share an identity, so that each finds an earlier ticket of its own type.</summary>
 internal static class Occurrences
 {
+    private const int GroupingParts = 64;
+
+    /// <summary>Groups the rows without a unique key by their identities. The groups come in no particular order.</summary>
+    /// <remarks>It works on one part of the rows at a time, because a group takes 200 bytes even for one row.</remarks>
+    public static IEnumerable<IGrouping<string, PlannedRow>> Group(IEnumerable<PlannedRow> rows) =>
+        rows.Where(row => !row.HasUniqueKey)
+            .GroupBy(row => StringComparer.Ordinal.GetHashCode(row.Key.Name) % GroupingParts)
+            .SelectMany(part => part.GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal));
+
     /// <param name="same">The rows of one identity, valid ones first.</param>
     public static IEnumerable<(PlannedRow Row, int Number)> Number(
         IGrouping<string, PlannedRow> same,

@@ -4,17 +4,22 @@ namespace Actors.Tallying.Sources;
 internal sealed class TicketIndex
 {
     private readonly TicketChains _chains;
-    private readonly Dictionary<Guid, CertificateInfo> _byId;
-    private readonly Dictionary<Guid, PersonKey> _keys;
+    private readonly Dictionary<Guid, (CertificateInfo Ticket, PersonKey Key)> _byId;
     private readonly TicketLookups? _lookups;
 
-    public TicketIndex(EventTickets known, ImportBaselines baselines)
+    /// <param name="rowKeys">The keys of the file. A ticket shares an equal one, which saves memory.</param>
+    public TicketIndex(EventTickets known, ImportBaselines baselines, HashSet<PersonKey> rowKeys)
     {
         _chains = new(known.Tickets);
         WalkIns = FindWalkIns(known, baselines);
         All = [.. known.Tickets.Where(ticket => !WalkIns.Contains(ticket.Id))];
-        _byId = All.ToDictionary(ticket => ticket.Id);
-        _keys = known.Tickets.ToDictionary(ticket => ticket.Id, PersonKey.From);
+        _byId = new(known.Tickets.Count);
+        foreach (var ticket in known.Tickets)
+        {
+            var key = PersonKey.From(ticket);
+            _byId.Add(ticket.Id, (ticket, rowKeys.TryGetValue(key, out var shared) ? shared : key));
+        }
+
         _lookups = known.Lookups;
         MayHaveErased = _lookups is not null || known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
     }
@@ -24,7 +29,6 @@ internal sealed class TicketIndex
     {
         _chains = whole._chains;
         _byId = whole._byId;
-        _keys = whole._keys;
         _lookups = whole._lookups;
         WalkIns = whole.WalkIns;
         MayHaveErased = whole.MayHaveErased;
@@ -57,10 +61,10 @@ internal sealed class TicketIndex
     public CertificateInfo? Find(Guid id)
     {
         _lookups?.Certificates.Add(id);
-        return _byId.GetValueOrDefault(id);
+        return WalkIns.Contains(id) ? null : _byId.GetValueOrDefault(id).Ticket;
     }
 
-    public PersonKey GetKey(CertificateInfo ticket) => _keys[ticket.Id];
+    public PersonKey GetKey(CertificateInfo ticket) => _byId[ticket.Id].Key;
 
     public bool IsReplaced(CertificateInfo ticket) => ListReplacements(ticket).Any();
 
@@ -88,5 +92,5 @@ internal sealed class TicketIndex
         ];
 
     private IEnumerable<CertificateInfo> ListReplacements(CertificateInfo ticket) =>
-        ticket.Revoked ? _chains.ListLater(ticket).TakeWhile(later => _byId.ContainsKey(later.Id)) : [];
+        ticket.Revoked ? _chains.ListLater(ticket).TakeWhile(later => !WalkIns.Contains(later.Id)) : [];
 }

@@ -24,7 +24,7 @@ public static class AttendeeFileReader
         types.Ask(questions, table.Columns[AttendeeFields.Type], ListTypeLabels(table, screening, detector));
         var names = new NameColumns(table, questions, known);
 
-        var reader = new AttendeeRowReader(context, screening, types, names, exported);
+        var reader = new AttendeeRowReader(context, screening, types, names, exported, new StoredTexts(known.Tickets));
         var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);
         rows = new SessionColumns(context, known, questions).Assign(rows);
         var tickets = new QuantityColumn(table, known.Secret).Expand(rows, questions);

@@ -8,7 +8,8 @@ internal sealed class AttendeeRowReader(
     RowScreening screening,
     TicketTypeMatcher types,
     NameColumns names,
-    ExportedTickets exported
+    ExportedTickets exported,
+    StoredTexts stored
 )
 {
     private static readonly ImportProblem s_emailInvalid = new(
@@ -35,17 +36,17 @@ internal sealed class AttendeeRowReader(
     public IncomingTicket Read(SheetRow row)
     {
         var cells = new RowCells(context, row);
-        var name = names.Read(cells.Read);
-        var reference = cells.Read(AttendeeFields.TicketNumber);
+        var name = stored.Share(names.Read(cells.Read));
+        var reference = stored.Share(name, cells.Read(AttendeeFields.TicketNumber));
         var company = cells.Read(AttendeeFields.Company);
-        var category = cells.Read(AttendeeFields.Category);
+        var category = stored.Share(name, cells.Read(AttendeeFields.Category));
         var typeLabel = cells.Read(AttendeeFields.Type);
         var booking = BookingColumns.Read(cells.Read, context.Secret);
         var barcode = _table.GetCell(row, AttendeeFields.Barcode);
         var (start, startProblem) = ReadLimit(row, AttendeeFields.ValidityStart);
         var (end, endProblem) = ReadLimit(row, AttendeeFields.ValidityEnd);
 
-        var attendeeEmail = cells.Read(AttendeeFields.Email);
+        var attendeeEmail = stored.Share(name, cells.Read(AttendeeFields.Email));
         var emailCell = attendeeEmail.Length > 0 ? attendeeEmail : cells.Read(AttendeeFields.BuyerEmail);
         var email = emailCell.Length > 0 && MailAddresses.IsValid(emailCell) ? emailCell : "";
         var ownEmail = attendeeEmail.Length > 0 ? email : "";
