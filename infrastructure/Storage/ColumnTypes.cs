@@ -43,14 +43,16 @@ public static class ColumnTypes
     public static string ToByteaHex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
     /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
-    public static string ToJson<T>(T value) => JsonSerializer.Serialize(value, s_json);
-
-    /// <summary>Does the same as <see cref="ToJson{T}(T)"/> for a list that can have megabytes.</summary>
-    /// <remarks>Serializing to a string rents buffers of that size, which the shared pool keeps on the heap.</remarks>
-    public static string ToLargeJson<T>(IEnumerable<T> items)
+    public static string ToJson<T>(T value)
     {
+        if (value is not System.Collections.IEnumerable)
+        {
+            return JsonSerializer.Serialize(value, s_json);
+        }
+
+        // A list can have megabytes. Serializing to a string rents buffers of that size, which each thread then keeps.
         using var json = new MemoryStream();
-        JsonSerializer.Serialize(json, items, s_json);
+        JsonSerializer.Serialize(json, value, s_json);
         return Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length);
     }
 

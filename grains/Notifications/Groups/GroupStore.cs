@@ -27,7 +27,7 @@ internal sealed class GroupStore(Tables tables)
             new
             {
                 group,
-                users = ColumnTypes.ToLargeJson(users),
+                users = ColumnTypes.ToJson(users),
                 at,
             },
             cancellationToken
@@ -44,7 +44,7 @@ internal sealed class GroupStore(Tables tables)
             new
             {
                 group,
-                users = ColumnTypes.ToLargeJson(users),
+                users = ColumnTypes.ToJson(users),
                 at,
             },
             cancellationToken
@@ -57,7 +57,7 @@ internal sealed class GroupStore(Tables tables)
     ) =>
         tables.WriteAsync(
             $"DELETE FROM push_group_member WHERE group_id = @group AND user_id IN {tables.JsonValuesSql("@users")}",
-            new { group, users = ColumnTypes.ToLargeJson(users) },
+            new { group, users = ColumnTypes.ToJson(users) },
             cancellationToken
         );
 

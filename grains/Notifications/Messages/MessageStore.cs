@@ -289,7 +289,7 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
 
     /// <summary>Returns a list of recipients as rows for <c>push_message_users</c>, in JSON.</summary>
     internal static string ToChunks(ImmutableArray<string> users) =>
-        ColumnTypes.ToLargeJson(
+        ColumnTypes.ToJson(
             users
                 .Chunk(RecipientsPerRow)
                 .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) })

@@ -3,10 +3,10 @@ namespace Actors.SystemTests.Limits;
 /// <summary>An API process with the documented minimum of memory. It starts with the first request.</summary>
 public sealed class SmallServer : IAsyncDisposable
 {
-    private const int Megabytes = 512;
-
     private MemoryLimit? _limit;
     private ApiProcess? _api;
+
+    internal int Megabytes { get; init; } = 512;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

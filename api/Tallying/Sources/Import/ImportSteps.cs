@@ -39,6 +39,18 @@ internal sealed class ImportSteps(
                 )
             );
         }
+        catch (PlanTooLargeException exception)
+        {
+            throw new ProblemException(
+                Problem.TooLarge,
+                Translatable(
+                    "In an event with {tickets} tickets, the server has the memory for {max} rows of this file. "
+                        + "Split the file, or ask your administrator to give the server more memory.",
+                    exception.TicketCount,
+                    exception.MaxRows
+                )
+            );
+        }
     }
 
     public async Task AddTicketTypesAsync(string slug, TicketType[] types)

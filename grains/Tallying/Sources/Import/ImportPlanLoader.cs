@@ -22,6 +22,7 @@ public sealed class ImportPlanLoader(
 
     /// <summary>Returns the plan for a file, or null if the campaign does not exist.</summary>
     /// <exception cref="TooManyTicketsException">The quantities add up to too many tickets.</exception>
+    /// <exception cref="PlanTooLargeException">The file and the event do not fit into memory.</exception>
     public async Task<ImportPlan?> PlanAsync(
         string slug,
         ImportTable table,

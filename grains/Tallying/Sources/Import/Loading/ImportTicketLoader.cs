@@ -21,6 +21,7 @@ public sealed class ImportTicketLoader(ImportTicketStore store, TicketSearchStor
 
     /// <summary>Returns the plan that all tickets would give, and the tickets that it rests on.</summary>
     /// <param name="known">The campaign without its tickets.</param>
+    /// <exception cref="PlanTooLargeException">The file must be split.</exception>
     internal async Task<(ImportPlan Plan, EventTickets Known)> LoadAndPlanAsync(
         string campaign,
         ImportTable table,
@@ -39,6 +40,7 @@ public sealed class ImportTicketLoader(ImportTicketStore store, TicketSearchStor
             return planned;
         }
 
+        await EnsureFitsAsync(campaign, table, cancellationToken);
         known = await LoadAllAsync(campaign, known, cancellationToken);
         return (ImportPlanner.Plan(AttendeeFileReader.Read(table, known), known), known);
     }
@@ -166,6 +168,22 @@ public sealed class ImportTicketLoader(ImportTicketStore store, TicketSearchStor
             }
 
             return await LoadAsync(found);
+        }
+    }
+
+    private async Task EnsureFitsAsync(string campaign, ImportTable table, CancellationToken cancellationToken)
+    {
+        if (table.Rows.Count <= MaxRowsForLookups)
+        {
+            return;
+        }
+
+        var ticketCount = await store.CountAsync(campaign, cancellationToken);
+        var maxRows = PlanMemory.GetMaxRows(table, ticketCount);
+        if (table.Rows.Count > maxRows)
+        {
+            var thousands = (int)(maxRows / 1_000 * 1_000);
+            throw new PlanTooLargeException(ticketCount, Math.Max(MaxRowsForLookups, thousands));
         }
     }
 }

@@ -13,6 +13,13 @@ public sealed class ImportTicketStore(Tables tables)
         FROM tally_certificate c
         """;
 
+    internal async Task<int> CountAsync(string campaign, CancellationToken cancellationToken) =>
+        (int)await tables.FindAsync<long>(
+            "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
     internal ValueTask<bool> HasMoreThanAsync(string campaign, int count, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(
             "SELECT 1 FROM tally_certificate WHERE campaign = @campaign LIMIT 1 OFFSET @count",
