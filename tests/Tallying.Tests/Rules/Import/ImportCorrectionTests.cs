@@ -11,6 +11,8 @@ public sealed class ImportCorrectionTests
     private const string Paid = "Name;Status|Ada Veld;Paid";
     private const string Cancelled = "Name;Status|Ada Veld;Cancelled";
     private const string Barcode = "zzndgffgyw4tdgcacx6bb3bgemq69cxj";
+    private const string OldBarcode = "yyt6w9ykuea4n5zaapy648y2dcfg8weq";
+    private const string NewBarcode = "xx8a3p67jepqtbt9evz766bfggzhfaqh";
 
     private readonly SimulatedEvent _event = new();
 
@@ -119,6 +121,47 @@ public sealed class ImportCorrectionTests
             var own = Assert.Single(Tickets, ticket => ticket.Name == "Ada Veld");
             Assert.Equal(SimulatedEvent.Secret.HashBarcode(barcode), Assert.Single(own.Barcodes!));
         }
+    }
+
+    [Theory]
+    [InlineData("Order code", "A1", "A1")]
+    [InlineData("Order code;Name", "A1;Ada Veld", "A1;Ada Veld")]
+    [InlineData("Order code;Ticket number", "A1;T-1", "A1;T-9")]
+    [InlineData("Order code;Name;Ticket number", "A1;Ada Veld;T-1", "A1;Ada Veld;T-9")]
+    public void Reimport_ReissuedTicket_ReplacesItsBarcode(string headers, string before, string after)
+    {
+        var rows = $"Barcode;{headers}|{Barcode};B2|";
+        Import($"{rows}{OldBarcode};{before}");
+        var id = FindBarcodeOwner(OldBarcode);
+
+        var plan = Import($"{rows}{NewBarcode};{after}");
+
+        Assert.Equal("changed-numbers", Assert.Single(plan.Questions).Id);
+        Assert.Equal((2, id), (Tickets.Count, FindBarcodeOwner(NewBarcode)));
+        Assert.Null(FindBarcodeOwner(OldBarcode));
+    }
+
+    [Theory]
+    [InlineData(";", ";")]
+    [InlineData(";", "Ada Veld;")]
+    [InlineData("Ada Veld;", ";")]
+    [InlineData("Ada Veld;ada@example.org", "Ada Veld;ada@example.org")]
+    [InlineData("Ada Veld;ada@example.org", "Ada Veld;veld@example.net")]
+    public void Import_OnlyANewBarcodeOfABooking_AsksWithoutASuggestion(string before, string after)
+    {
+        const string Header = "Barcode;Order code;Name;Email|";
+        var file = $"{Header}{NewBarcode};A1;{after}";
+        Import($"{Header}{Barcode};B2;Bo Kern|{OldBarcode};A1;{before}");
+        var id = FindBarcodeOwner(OldBarcode);
+
+        Assert.Equal("further-tickets", Assert.Single(Plan(file).Questions, asked => asked.Answer is null).Id);
+
+        Import(file, ("further-tickets", "same"));
+        Assert.Equal((2, id), (Tickets.Count, FindBarcodeOwner(NewBarcode)));
+        Assert.Null(FindBarcodeOwner(OldBarcode));
+        _event.Undo();
+        Import(file, ("further-tickets", "separate"));
+        Assert.Equal((3, id), (Tickets.Count, FindBarcodeOwner(OldBarcode)));
     }
 
     [Fact]
@@ -338,6 +381,9 @@ public sealed class ImportCorrectionTests
 
     private static ImportTable CreateTable(string file) =>
         SimulatedEvent.CreateTable(file.Split('|').Select(line => line.Split(';')));
+
+    private Guid? FindBarcodeOwner(string barcode) =>
+        Tickets.Find(ticket => ticket.Barcodes?.Contains(SimulatedEvent.Secret.HashBarcode(barcode)) is true)?.Id;
 
     private string DescribeTicket() =>
         ColumnTypes.ToJson(

@@ -16,6 +16,7 @@ public abstract partial class AttendanceConformance<THarness>
     [InlineData("Name|Li Wen Ann|Li Wne", " New ")]
     [InlineData("Name;Ticket number|Somebody Else;42", "holder-conflicts")]
     [InlineData("Name;Ticket number|Turing;T-42", "further-tickets")]
+    [InlineData("Name;Booking reference;Ticket number|Lise Meitner;B7;58", "further-tickets")]
     [InlineData("Name;Member|Mary Fairfax;0731", "changed-attendees")]
     [InlineData("Name;Locker|Katherine Johnson;L1", " New ")]
     [InlineData("Name;Booking reference|Emmy Noether;9001", " Updated ")]
@@ -32,7 +33,7 @@ public abstract partial class AttendanceConformance<THarness>
         var all = await loader.LoadAllAsync("expo", CreateEventWithoutSessions(), Cancellation);
         Assert.Equal(Describe(ImportPlanner.Plan(AttendeeFileReader.Read(table, all), all)), Describe(plan));
         Assert.Contains(expected, Describe(plan), StringComparison.Ordinal);
-        Assert.InRange(plan.MissingCount, BystanderCount, BystanderCount + 5);
+        Assert.InRange(plan.MissingCount, BystanderCount, BystanderCount + 6);
         Assert.InRange(known.Tickets.Count, 5, 25);
     }
 
@@ -82,6 +83,10 @@ public abstract partial class AttendanceConformance<THarness>
             Create("") with
             {
                 Booking = BookingRules.Create(s_secret, "9001", "", ""),
+            },
+            Create("", new TextPair("reference", "57")) with
+            {
+                Booking = BookingRules.Create(s_secret, "B7", "", ""),
             },
             Create("Katherine Jonson") with
             {

@@ -1,7 +1,9 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Pairs rows that look new with tickets that seem to have left the file. Each is paired once.</summary>
-/// <remarks>A row without a name goes by its buyer's, and is paired only with a ticket without a name.</remarks>
+/// <remarks>
+/// A row without a name goes by its buyer's. Except for a reissue, it is paired only with a ticket without a name.
+/// </remarks>
 internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, List<CertificateInfo> tickets)
 {
     /// <summary>Bounds the work for a name or an address that thousands of rows share.</summary>
@@ -72,9 +74,12 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
                 ticket => Likeness.GetDigits(ticket.Reference),
                 row => MayBeRenumbered(row) && Likeness.HasSameNumberReformatted(row) && Likeness.HasLikeHolder(row)
             ),
+            .. WithinBooking(HasSameHolder, comparesNames: true),
+            .. WithinBooking(_ => true, comparesNames: true),
             .. ByName(row => MayBeRenumbered(row) && HasSameHolder(row)),
             .. ByAddress(row => MayBeRenumbered(row) && Likeness.HasLikeHolder(row)),
             .. ByName(row => MayBeRenumbered(row) && Likeness.HasLikeHolder(row)),
+            .. WithinBooking(row => LacksName(row) || Likeness.HasSameNameRespelt(row), comparesNames: false),
         ];
 
     /// <summary>Returns the pairs with another number, barcode or booking, who may be namesakes or relatives.</summary>
@@ -101,6 +106,8 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
         row is { IsValid: true, Ticket: { Revoked: false, BlockedBy: not BlockOrigin.Import } }
         && Likeness.IsOtherPurchase(row);
 
+    private static bool LacksName(PlannedRow row) => row.Key.Name.Length == 0 || row.Ticket!.NameOrEmpty.Length == 0;
+
     private string GetAddress(CertificateInfo ticket) => draft.Tickets.GetKey(ticket).Email;
 
     private bool HasSameHolder(PlannedRow row) =>
@@ -112,6 +119,22 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
         By(row => [NameKey.From(GetName(row))], ticket => NameKey.From(GetName(ticket)), fits);
 
     private List<PlannedRow> ByAddress(Func<PlannedRow, bool> fits) => By(row => [row.Key.Email], GetAddress, fits);
+
+    /// <summary>Pairs the rows that may be reissues. Their booking links them even if nothing names a holder.</summary>
+    private List<PlannedRow> WithinBooking(Func<PlannedRow, bool> fits, bool comparesNames)
+    {
+        return By(
+            row => row.HasUniqueKey ? [GetKey(row.Booking, row.Key)] : [],
+            ticket => GetKey(ticket.Booking, draft.Tickets.GetKey(ticket)),
+            row => MayBeRenumbered(row) && Likeness.MayBeReissue(row) && fits(row)
+        );
+
+        string GetKey(Booking? booking, PersonKey holder)
+        {
+            var name = comparesNames ? holder.Name : "";
+            return booking is { Reference: not "" } ? $"{booking.Id}\n{name}" : "";
+        }
+    }
 
     /// <summary>Pairs rows and tickets that share a key, beginning with those of the same type and status.</summary>
     /// <param name="fits">Checks a row that has been matched to a ticket on trial.</param>
@@ -160,6 +183,8 @@ internal sealed class CorrectionPairing(PlanDraft draft, List<PlannedRow> rows, 
     }
 
     private bool MayBeSamePerson(PlannedRow row) =>
-        (row.Key.Name.Length == 0) == (draft.Tickets.GetKey(row.Ticket!).Name.Length == 0)
-        && !Likeness.HasOtherNumber(row, draft.PersonalNumbers);
+        (
+            (row.Key.Name.Length == 0) == (draft.Tickets.GetKey(row.Ticket!).Name.Length == 0)
+            || Likeness.MayBeReissue(row)
+        ) && !Likeness.HasOtherNumber(row, draft.PersonalNumbers);
 }

@@ -14,8 +14,9 @@ internal static class CorrectionRules
         var renumbered = pairing.ByHolder();
         var matchedCount = draft.Rows.Count(row => row.Ticket is not null);
         var listedNames = PersonRules.ListMatchedNames(draft, draft.Rows.Concat(pairs).Concat(renumbered));
+        var accountedFor = pairs.Concat(renumbered.Where(Likeness.MayBeReissue)).Select(row => row.CertificateId);
         var missingCount = draft
-            .FreeTickets.ExceptBy(pairs.Select(row => row.CertificateId), ticket => ticket.Id)
+            .FreeTickets.ExceptBy(accountedFor, ticket => ticket.Id)
             .Where(ticket => !listedNames.Contains(draft.Tickets.GetKey(ticket).Name))
             .Count(ticket => ticket is { Revoked: false, Blocked: false } && MayBeFromThisList(draft, ticket));
         var isComplete = !NamesakeRules.SuggestsOtherList(missingCount, matchedCount);
@@ -42,6 +43,9 @@ internal static class CorrectionRules
         var byIsRenumbered = renumbered.ToLookup(IsRenumbered);
         var mayAllBeRenumbered =
             missingCount + matchedCount == 0 && byIsRenumbered[false].DistinctBy(row => row.Key.Name).Skip(1).Any();
+
+        // In part of a list, nothing tells a reissue from a ticket that was added to its booking.
+        var mayHaveReissue = byIsRenumbered[false].Any(Likeness.MayBeReissue);
         var newAddresses = pairs.Where(KeepsName).Select(GetAddresses).ToHashSet();
         var byIsLikely = pairs.ToLookup(IsLikely);
         List<PlannedRow> others =
@@ -74,7 +78,7 @@ internal static class CorrectionRules
                 "further-tickets",
                 Translatable("Attendees who seem to have a ticket under another number, barcode or booking reference"),
                 byIsRenumbered[false],
-                mayAllBeRenumbered ? null : SameTicketQuestion.OtherTicket
+                mayAllBeRenumbered || mayHaveReissue ? null : SameTicketQuestion.OtherTicket
             ),
         ];
 
@@ -90,7 +94,7 @@ internal static class CorrectionRules
         }
 
         bool IsRenumbered(PlannedRow row) =>
-            Likeness.HasOneOtherIdentifier(row)
+            (Likeness.HasOneOtherIdentifier(row) || Likeness.MayBeReissue(row))
             && Likeness.HasLikeHolder(row)
             && MayBeFromThisList(draft, row.Ticket!)
             && (repeatsList || (isComplete && Likeness.HasSameNumberReformatted(row)) || HadThisNumber(draft, row));

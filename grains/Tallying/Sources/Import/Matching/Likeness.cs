@@ -48,6 +48,12 @@ internal static class Likeness
     public static bool HasOneOtherIdentifier(PlannedRow row) =>
         new[] { HasOtherTicketNumber(row), HasOtherBarcode(row), HasOtherBooking(row) }.Count(differs => differs) == 1;
 
+    /// <summary>Returns whether the row has the ticket's booking reference, but another barcode or number.</summary>
+    public static bool MayBeReissue(PlannedRow row) =>
+        row.HasBookingReference
+        && row.Booking!.Id == row.Ticket!.Booking?.Id
+        && (HasOtherBarcode(row) || HasOtherTicketNumber(row));
+
     /// <summary>Returns whether the ticket numbers differ only in a prefix or punctuation, like 17 and T-17.</summary>
     public static bool HasSameNumberReformatted(PlannedRow row)
     {
