@@ -47,6 +47,8 @@ public static class ImportPlanner
         SessionImportRules.WithinEachSession(PersonRules.AskIfNameOrAddressChanged, CorrectionRules.AskIfCorrected),
         SessionImportRules.AskIfMoved,
         SessionImportRules.SamePersonWithoutSession,
+        // This comes last, so that no other rule matches a row that the user has declared an addition.
+        SessionImportRules.WithinEachSession(PartialBookingRules.AskIfRowAddsTicket),
     ];
 
     /// <summary>What happens to each ticket.</summary>

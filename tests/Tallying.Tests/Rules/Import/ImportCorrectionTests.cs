@@ -164,6 +164,63 @@ public sealed class ImportCorrectionTests
         Assert.Equal((3, id), (Tickets.Count, FindBarcodeOwner(OldBarcode)));
     }
 
+    [Theory]
+    [InlineData("A1;;Adult|A1;;Adult", "A1;;Adult")]
+    [InlineData("A1;;Adult|A1;;Adult", "A1;Eva Blanc;Adult")]
+    [InlineData("A1;Ada Veld;Adult|A1;Tom Veld;Adult", "A1;;Adult")]
+    [InlineData("A1;Ada Veld;Adult|A1;Ada Veld;Adult", "A1;Ada Veld;Adult")]
+    [InlineData("A1;;Adult|B2;;Child", "A1;;Child")]
+    [InlineData("A1;Ada Veld;Adult|B2;;Adult", "A1;;Adult")]
+    public void Import_OnlyAFurtherRowOfABooking_AsksAndCanAddATicket(string rows, string further)
+    {
+        const string Header = "Order code;Name;Ticket type|";
+        Import(Header + rows);
+        var before = Tickets.ConvertAll(ticket => (ticket.Id, ticket.NameOrEmpty, ticket.Type));
+
+        var question = Assert.Single(Plan(Header + further).Questions, asked => asked.Answer is null);
+        Assert.Equal("partial-bookings", question.Id);
+
+        Import(Header + further, ("partial-bookings", "same"));
+        Assert.Equal(2, Tickets.Count);
+        _event.Undo();
+        Import(Header + further, ("partial-bookings", "separate"));
+        Assert.Equal(3, Tickets.Count);
+        Assert.Empty(before.Except(Tickets.Select(ticket => (ticket.Id, ticket.NameOrEmpty, ticket.Type))));
+
+        var repetition = Import(Header + further, ("partial-bookings", "separate"));
+        Assert.Equal(ImportOutcome.Unchanged, Assert.Single(repetition.Rows).Result.Outcome);
+
+        var whole = Import($"{Header}{rows}|{further}");
+        Assert.All(whole.Rows, row => Assert.Equal(ImportOutcome.Unchanged, row.Result.Outcome));
+    }
+
+    [Fact]
+    public void Import_OnlyAQuantityOfAnotherTypeForABooking_CanAddItsTicketsOnce()
+    {
+        const string Header = "Order code;Qty;Ticket type|";
+        Import($"{Header}A1;2;Adult|B2;1;Child");
+
+        Import($"{Header}A1;1;Child", ("partial-bookings", "separate"));
+        Import($"{Header}A1;1;Child", ("partial-bookings", "separate"));
+
+        Assert.Equal([2, 2], Tickets.GroupBy(ticket => ticket.Type).Select(same => same.Count()));
+        Assert.DoesNotContain(Tickets, ticket => ticket.Blocked);
+    }
+
+    [Theory]
+    [InlineData("A1;Ada Veld")]
+    [InlineData("B2;|B2;")]
+    [InlineData("A1;Ada Veld|A1;Tom Veld|B2;")]
+    [InlineData("A1;Ada Veld|A1;Tom Veld|B2;Eva Blanc|B2;")]
+    public void Reimport_NamedRowOrWholeBookingOrMostOfTheList_AsksNothingAndAddsNoTicket(string rows)
+    {
+        Import("Order code;Name|A1;Ada Veld|A1;Tom Veld|B2;|B2;");
+
+        Assert.Empty(Import($"Order code;Name|{rows}").Questions);
+
+        Assert.Equal(4, Tickets.Count);
+    }
+
     [Fact]
     public void Reimport_NumbersGainAPrefix_EachTicketOfAnAttendeeKeepsItsNumber()
     {

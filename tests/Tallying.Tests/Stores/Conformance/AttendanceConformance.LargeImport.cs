@@ -17,6 +17,7 @@ public abstract partial class AttendanceConformance<THarness>
     [InlineData("Name;Ticket number|Somebody Else;42", "holder-conflicts")]
     [InlineData("Name;Ticket number|Turing;T-42", "further-tickets")]
     [InlineData("Name;Booking reference;Ticket number|Lise Meitner;B7;58", "further-tickets")]
+    [InlineData("Name;Booking reference|Lise Meitner;C3", "partial-bookings")]
     [InlineData("Name;Member|Mary Fairfax;0731", "changed-attendees")]
     [InlineData("Name;Locker|Katherine Johnson;L1", " New ")]
     [InlineData("Name;Booking reference|Emmy Noether;9001", " Updated ")]
@@ -33,7 +34,7 @@ public abstract partial class AttendanceConformance<THarness>
         var all = await loader.LoadAllAsync("expo", CreateEventWithoutSessions(), Cancellation);
         Assert.Equal(Describe(ImportPlanner.Plan(AttendeeFileReader.Read(table, all), all)), Describe(plan));
         Assert.Contains(expected, Describe(plan), StringComparison.Ordinal);
-        Assert.InRange(plan.MissingCount, BystanderCount, BystanderCount + 6);
+        Assert.InRange(plan.MissingCount, BystanderCount, BystanderCount + 8);
         Assert.InRange(known.Tickets.Count, 5, 25);
     }
 
@@ -88,6 +89,9 @@ public abstract partial class AttendanceConformance<THarness>
             {
                 Booking = BookingRules.Create(s_secret, "B7", "", ""),
             },
+            .. Enumerable
+                .Range(0, 2)
+                .Select(_ => Create("") with { Booking = BookingRules.Create(s_secret, "C3", "", "") }),
             Create("Katherine Jonson") with
             {
                 Revoked = true,

@@ -29,6 +29,10 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     public IEnumerable<Guid> List(PlannedRow row) =>
         row.IsNamedInBooking ? ListForName(row).Concat(List(row.Identity)) : List(row.Identity);
 
+    /// <summary>Returns the UUID for a row that adds a ticket to a booking, and may equal its earlier rows.</summary>
+    /// <param name="file">The result of <see cref="ImportBaselines.HashFile"/>.</param>
+    public Guid GetForAddition(string file, PlannedRow row) => List($"addition\n\n{file}\n{row.Position}").First();
+
     private IEnumerable<Guid> ListForName(PlannedRow row) =>
         Enumerable
             .Range(0, MaxIdsPerName)

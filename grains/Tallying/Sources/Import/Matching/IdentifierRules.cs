@@ -43,7 +43,9 @@ internal static class IdentifierRules
     /// </summary>
     public static IEnumerable<PlannedRow> DeriveRemainingUuids(PlanDraft draft)
     {
-        var byIsNamedInBooking = draft.UnmatchedRows.ToLookup(row => row.IsNamedInBooking);
+        var byIsNamedInBooking = draft
+            .UnmatchedRows.Where(row => row.CertificateId == Guid.Empty)
+            .ToLookup(row => row.IsNamedInBooking);
         foreach (var row in byIsNamedInBooking[false].Concat(byIsNamedInBooking[true]))
         {
             var id = draft.Ids.List(row).First(candidate => draft.IsFree(candidate) && MayReuse(row, candidate));
