@@ -56,12 +56,24 @@ internal sealed partial class DossierGrain(
         await StoreAsync(async old =>
         {
             var next = DossierTimeline.Continue(old?.Record, record, time.GetUtcNow());
+            var kept = await FindKeptPermitAsync(old?.Record, record);
+            if (kept is not null)
+            {
+                next = next with { IsPermitMoved = true };
+            }
+
             status = old is null
                 ? await persistence.GetCreateStatusAsync(Key, record)
                 : DossierUpdateRules.GetStatus(old, next);
             if (status is not SaveDossierStatus.Saved)
             {
                 return old;
+            }
+
+            // This comes before the write, which forgets what the source had before.
+            if (old is not null && kept is not null && EnteredCopies.Follow(kept, old.Record, record) is { } correction)
+            {
+                await GrainFactory.GetDossierGrain(kept.Key).EnterAsync(correction);
             }
 
             if (old is not null && PermitHolderRules.IsAnotherPerson(old.Record, record))
@@ -71,7 +83,7 @@ internal sealed partial class DossierGrain(
 
             if (EnteredCopies.IsNewDecision(old?.Record, record))
             {
-                await UpdateEnteredCopyAsync(record);
+                await UpdateEnteredCopyAsync(next);
             }
 
             // Retention periods run from this time, so a new origin alone must not restart them.
@@ -106,7 +118,9 @@ internal sealed partial class DossierGrain(
 
         // The entered permit comes first, so that a crash leaves the permit twice, and never without its certificate.
         var kept = EnteredCopies.Create(stored, calendar.GetLocalDate(time.GetUtcNow()));
-        var isMoved = kept is not null && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept);
+        var isMoved =
+            stored.Record.IsPermitMoved
+            || (kept is not null && await GrainFactory.GetDossierGrain(kept.Record.Key).AdoptAsync(kept));
         DateTimeOffset? confirmedUntil = kept is null || isMoved ? null : await GetCurrentUntilAsync(stored);
         await ChangeAsync(old => decisions.ApplyAlertRules(old.Detach(isMoved, confirmedUntil)));
         DeactivateOnIdle();
@@ -428,8 +442,23 @@ internal sealed partial class DossierGrain(
         return reading?.GetCurrentUntil(stored.Record.Number ?? 0) ?? stored.SavedAt;
     }
 
+    /// <summary>Returns the entered permit that stands for the dossier's own since a disconnection, or null.</summary>
+    /// <remarks>If the dossier has been deleted meanwhile, only the permit's reference still links the two.</remarks>
+    private async Task<Dossier?> FindKeptPermitAsync(Dossier? old, Dossier incoming)
+    {
+        var mayBeKept = old?.IsPermitMoved ?? incoming.Origin is not null;
+        if (!mayBeKept || incoming.Number is not { } number)
+        {
+            return null;
+        }
+
+        var copy = (await persistence.ReadAsync(ManualPermits.GetKey(number), CancellationToken.None))?.Record;
+        var isKept = copy is not null && EnteredCopies.IsKeptPermit(copy) && (old is not null || copy.Reference == Key);
+        return isKept ? copy : null;
+    }
+
     /// <summary>
-    /// Passes a decision on to the entered permit with the same number and birth date, if there is one.
+    /// Passes a decision on to the kept permit, or to an entered one with the same number and birth date.
     /// </summary>
     /// <remarks>It comes before the write, because a version that is read again is no new decision.</remarks>
     private async Task UpdateEnteredCopyAsync(Dossier record)
@@ -437,7 +466,7 @@ internal sealed partial class DossierGrain(
         if (
             EnteredCopies.FindKey(record) is { } key
             && await persistence.ReadAsync(key, CancellationToken.None) is { } copy
-            && copy.Record.BirthDate == record.BirthDate
+            && (record.IsPermitMoved || copy.Record.BirthDate == record.BirthDate)
         )
         {
             await GrainFactory.GetDossierGrain(key).FollowDossierAsync(record.State is DossierState.Closed);

@@ -35,6 +35,41 @@ internal static class EnteredCopies
         return new KeptPermit(record, stored.WithdrawnAt, stored.Certificate, stored.RevokedCertificates);
     }
 
+    /// <summary>Returns the command that repeats a source's changes in a kept permit, or null if there are none.</summary>
+    /// <remarks>A value that the source has not changed, or no longer has, stays as staff have left it.</remarks>
+    public static EnterPermit? Follow(Dossier kept, Dossier old, Dossier next)
+    {
+        var current = ManualPermits.ToEntry(kept);
+        var before = ManualPermits.ToEntry(old);
+        var after = ManualPermits.ToEntry(next);
+        var isNewHolder = PermitHolderRules.IsAnotherPerson(old, next);
+        var basis = isNewHolder ? PermitHolderRules.WithoutHolder(current) : current;
+        var entry = basis with
+        {
+            FirstName = ChooseForHolder(basis.FirstName, old.FirstName, next.FirstName) ?? "",
+            LastName = ChooseForHolder(basis.LastName, old.LastName, next.LastName) ?? "",
+            BirthDate = ChooseForHolder(basis.BirthDate, old.BirthDate, next.BirthDate),
+            Purpose = Choose(basis.Purpose, before.Purpose, after.Purpose),
+            Siret = Choose(basis.Siret, before.Siret, after.Siret),
+        };
+        var hasNewTerm = !next.IsIntroduction && next.Starts <= next.Ends && after.GetTerm() != before.GetTerm();
+        if (!hasNewTerm && entry == current)
+        {
+            return null;
+        }
+
+        return new(hasNewTerm ? entry.WithTerm(after.GetTerm()) : entry, MayReplace: true)
+        {
+            CorrectedTerm = hasNewTerm ? before.GetTerm() : null,
+            IsNewHolder = isNewHolder,
+        };
+
+        T ChooseForHolder<T>(T own, T former, T latest) => isNewHolder ? latest : Choose(own, former, latest);
+
+        static T Choose<T>(T own, T former, T latest) =>
+            latest is null || EqualityComparer<T>.Default.Equals(former, latest) ? own : latest;
+    }
+
     /// <summary>Returns whether a permit was made by <see cref="Create"/>, and so was issued as a dossier's.</summary>
     public static bool IsKeptPermit(Dossier permit) =>
         permit.ProcessedAt is null && permit.Group == ManualPermits.Group;

@@ -117,6 +117,71 @@ public sealed class DisconnectionTests
         }
     }
 
+    [Fact]
+    public async Task Keep_ThenConnectedAgain_LeavesEachPermitOnce()
+    {
+        await using var office = await StartAsync();
+        for (var round = 0; round < 2; round++)
+        {
+            await office.DisconnectAsync();
+            await ChooseAsync(office, "keep");
+            await office.SendAsync(HttpMethod.Delete, $"/api/dossiers/4321-{Second}", body: null);
+
+            await office.ConnectAsync();
+
+            Assert.NotNull(await office.GetAsync($"/api/dossiers/4321-{Second}"));
+            var permits = (await office.GetAsync("/api/permits"))["items"]!.AsArray();
+            Assert.Equal([true, true], permits.Select(permit => (bool)permit!["isManual"]!));
+            Assert.Equal("valid", await office.GetVerdictAsync(First));
+        }
+    }
+
+    [Fact]
+    public async Task KeptPermit_WhoseDossierGetsOtherDates_TakesThemAndKeepsACorrectionByStaff()
+    {
+        await using var office = await StartAsync();
+        await office.DisconnectAsync();
+        await ChooseAsync(office, "keep");
+        var correction = new
+        {
+            firstName = "Ada",
+            lastName = "Lovelace-King",
+            birthDate = BirthDate,
+            starts = "2026-01-01",
+            ends = "2026-07-14",
+        };
+        await office.SendAsync(HttpMethod.Put, $"/api/permits/manual_{First}", correction);
+        var shortened = new DemarcheDossier(First);
+        shortened.Json["annotations"]![1]!["date"] = "2026-05-31";
+        office.Source.Now += TimeSpan.FromHours(1);
+        office.Source.Put(shortened);
+
+        await office.ConnectAsync();
+
+        var permit = await office.GetAsync($"/api/permits/manual_{First}");
+        Assert.Equal(("Lovelace-King", "2026-05-31"), ((string?)permit["lastName"], (string?)permit["ends"]));
+        Assert.Equal("invalid", await office.GetVerdictAsync(First));
+    }
+
+    [Fact]
+    public async Task KeptPermit_WhoseDossierGetsAnotherHolder_IsValidOnlyForThatHolder()
+    {
+        await using var office = await StartAsync();
+        await office.DisconnectAsync();
+        await ChooseAsync(office, "keep");
+        var transferred = new DemarcheDossier(First);
+        transferred.Json["champs"]![0]!["stringValue"] = "Emmy";
+        transferred.Json["champs"]![1]!["stringValue"] = "Noether";
+        transferred.Json["champs"]![2]!["date"] = "1982-03-23";
+        office.Source.Now += TimeSpan.FromHours(1);
+        office.Source.Put(transferred);
+
+        await office.ConnectAsync();
+
+        Assert.Equal("invalid", await office.GetVerdictAsync(First));
+        Assert.Equal("valid", await office.GetVerdictAsync(First, "1982-03-23"));
+    }
+
     private static async Task<JsonNode> ChooseAsync(ConnectedOffice office, string action)
     {
         var completeOrigin = (string?)(await office.GetAsync(EarlierPath))["completeOrigin"];
