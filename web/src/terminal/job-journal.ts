@@ -5,6 +5,7 @@ import type { ProgressReport } from './terminal-hub';
 export interface JournalEntry {
   readonly report: ProgressReport;
   readonly sheetsByFile: readonly number[];
+  readonly isBadge?: boolean;
 }
 
 /**

@@ -17,6 +17,11 @@ export class JobProgress {
     private sheets = 0,
   ) {}
 
+  /** Whether anything has come out. */
+  get hasSheets(): boolean {
+    return this.sheets > 0;
+  }
+
   /**
    * Records that all files before `index` have come out, and `sheets` of that one. Returns whether the count
    * has grown. It never falls.

@@ -30,7 +30,8 @@ type JobOrCommand = KioskJob | KioskCommand;
 
 /**
  * Runs print jobs and commands one at a time. Each runs at most once, even if the API sends it again. The
- * exception is a badge that a reload has interrupted, because there is no PIN to print it again.
+ * exception is a badge that a reload has interrupted before it came out, because there is no PIN to print it
+ * again.
  */
 export class JobQueue {
   private queuedItems: readonly JobOrCommand[] = [];
@@ -171,30 +172,35 @@ export class JobQueue {
 
   /** Sends the final reports that the API may lack. It ignores one that it has already had. */
   private async reportInterruptedJobs(): Promise<void> {
-    for (const { report, sheetsByFile } of await this.journal.list()) {
+    for (const { report, sheetsByFile, isBadge } of await this.journal.list()) {
       if (isFinal(report)) {
+        this.printedJobs.add(report.id);
         void this.send(report);
         continue;
       }
       const progress = new JobProgress(report.id, sheetsByFile, report.sheet);
-      this.reportCurrentJob = () => this.report(progress);
-      await this.report(progress);
+      const notify = () => this.report(progress, isBadge);
+      this.reportCurrentJob = notify;
+      await notify();
       await this.handlers.followInterrupted(report.id, (index, sheets) => {
-        if (progress.count(index, sheets)) void this.report(progress);
+        if (progress.count(index, sheets)) void notify();
       });
       this.reportCurrentJob = null;
+      if (isBadge && !progress.hasSheets) {
+        // The API sends a badge again until its end is reported.
+        await this.journal.remove(report.id);
+        continue;
+      }
+      this.printedJobs.add(report.id);
       progress.end();
-      await this.report(progress);
+      await notify();
     }
   }
 
-  /**
-   * Resolves when the report would survive a crash, and does not wait for the API.
-   * @param isBadge An interrupted badge is printed again instead of being reported as failed.
-   */
+  /** Resolves when the report would survive a crash, and does not wait for the API. */
   private async report(progress: JobProgress, isBadge = false): Promise<void> {
     const entry = progress.describe(this.printerFault);
-    const saved = isBadge ? null : this.journal.save(entry);
+    const saved = this.journal.save({ ...entry, isBadge });
     void this.send(entry.report);
     await saved;
   }

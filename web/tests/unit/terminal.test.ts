@@ -5,6 +5,7 @@ import { PinEntry } from '../../src/terminal/pin-entry';
 import { toBatches, layOutSheets, listPagesBySide } from '../../src/terminal/batch-printer';
 import { PrintFailure } from '../../src/terminal/print-job';
 import { findStopReason } from '../../src/terminal/stop-reasons';
+import type { JobJournal, JournalEntry } from '../../src/terminal/job-journal';
 import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
 import { PrintedJobs } from '../../src/terminal/printed-jobs';
 import { describeProgress } from '../../src/terminal/status-messages';
@@ -27,6 +28,15 @@ function memoryStorage(): Pick<Storage, 'getItem' | 'setItem'> {
   };
 }
 
+function memoryJournal(): Pick<JobJournal, 'list' | 'save' | 'remove'> {
+  const entries = new Map<string, JournalEntry>();
+  return {
+    list: () => Promise.resolve([...entries.values()]),
+    save: (entry) => Promise.resolve(void entries.set(entry.report.id, entry)),
+    remove: (id) => Promise.resolve(void entries.delete(id)),
+  };
+}
+
 interface Kiosk {
   readonly queue: JobQueue;
   readonly printed: string[];
@@ -34,7 +44,11 @@ interface Kiosk {
   readonly commands: string[];
 }
 
-function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Kiosk {
+function kiosk(
+  storage = memoryStorage(),
+  door: Partial<QueueHandlers> = {},
+  journal = memoryJournal(),
+): Kiosk {
   const printed: string[] = [];
   const reports: ProgressReport[] = [];
   const commands: string[] = [];
@@ -56,7 +70,7 @@ function kiosk(storage = memoryStorage(), door: Partial<QueueHandlers> = {}): Ki
       ...door,
     },
     new PrintedJobs(storage),
-    { list: () => Promise.resolve([]), save: () => Promise.resolve(), remove: () => Promise.resolve() },
+    journal,
   );
   return { queue, printed, reports, commands };
 }
@@ -193,6 +207,33 @@ describe('the queue', () => {
     third.queue.add(badge);
     await settle();
     expect([second.printed, third.printed]).toEqual([['a'], []]);
+  });
+
+  it.each([
+    ['before it reached the printer', 0, 0, ['a']],
+    ['after the browser had printed it', 2, 0, []],
+    ['while the launcher printed it', 0, Infinity, []],
+  ])('prints a badge once if the page reloads %s', async (_, sheetsBefore, sheetsAfter, printedAgain) => {
+    const journal = memoryJournal();
+    const badge = { ...job('a'), isBadge: true };
+    const print: QueueHandlers['print'] = async (_job, { onSheets }) => {
+      await onSheets(0, sheetsBefore);
+      await new Promise(() => {});
+    };
+    kiosk(memoryStorage(), { print }, journal).queue.add(badge);
+    await settle();
+
+    const followInterrupted: QueueHandlers['followInterrupted'] = (_id, onSheets) =>
+      Promise.resolve(onSheets(0, sheetsAfter));
+    const reloaded = kiosk(memoryStorage(), { followInterrupted }, journal);
+    reloaded.queue.add(badge);
+    await settle();
+
+    expect(reloaded.printed).toEqual(printedAgain);
+    expect(reloaded.reports.map(({ state }) => state).filter((state) => state !== 'printing')).toEqual([
+      'done',
+    ]);
+    expect(await journal.list()).toEqual([]);
   });
 
   it('skips jobs that were cancelled or could not be acknowledged', async () => {
