@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Actors.Privacy;
 using MailKit;
 using MailKit.Net.Imap;
@@ -31,6 +32,9 @@ internal sealed partial class PrintMailbox(
     /// How long to keep retrying an email after transient failures. The email is then flagged and marked as read.
     /// </summary>
     private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
+
+    /// <summary>The same for an email that the server refuses as busy. Gmail can throttle for a whole day.</summary>
+    private static readonly TimeSpan s_refusalPeriod = TimeSpan.FromDays(3);
 
     private readonly Dictionary<UniqueId, FailedMail> _failedMails = [];
 
@@ -112,7 +116,8 @@ internal sealed partial class PrintMailbox(
             processed += _deferredMails.Contains(id) ? 0 : 1;
             // End this poll if a previously failed email fails again. Each failure can take minutes, and more of them
             // would delay new emails.
-            if (!connector.IsConnected || (isRetry && exception is not null))
+            var endsPoll = exception is not null && (isRetry || ImapFailures.IsServerBusy(exception));
+            if (!connector.IsConnected || endsPoll)
             {
                 break;
             }
@@ -120,9 +125,16 @@ internal sealed partial class PrintMailbox(
             await lease.RenewAsync(cancellationToken);
         }
 
-        if (connector.IsConnected)
+        // A server that says it is busy may refuse only one email, so only a request to wait postpones the deletion.
+        var mustWait = lastFailure is not null && ImapFailures.GetBackoff(lastFailure) > TimeSpan.Zero;
+        if (connector.IsConnected && !mustWait)
         {
             await DeleteOldMailsAsync(inbox, cancellationToken);
+        }
+
+        if (lastFailure is not null && ImapFailures.IsServerBusy(lastFailure))
+        {
+            ExceptionDispatchInfo.Throw(lastFailure);
         }
 
         if (lastFailure is not null)
@@ -146,7 +158,7 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    /// <summary>Processes one message, and returns the exception if that fails. A busy server ends the poll.</summary>
+    /// <summary>Processes one message, and returns the exception if that fails.</summary>
     private async Task<Exception?> TryProcessMailAsync(
         IMailFolder inbox,
         UniqueId id,
@@ -185,10 +197,11 @@ internal sealed partial class PrintMailbox(
         }
         catch (Exception exception) when (ImapFailures.IsServerBusy(exception))
         {
-            // The retry period starts again, because Gmail can throttle for a whole day. The attempt still counts, so
-            // that the other emails come first if the server refuses only this one.
-            _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, RetryUntil: null);
-            throw;
+            // The attempt counts, so that the other emails come first if the server refuses only this one.
+            var refusedSince = earlier?.RefusedSince ?? Time.GetTimestamp();
+            DateTimeOffset? retryUntil = Time.GetElapsedTime(refusedSince) < s_refusalPeriod ? null : Time.GetUtcNow();
+            _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, retryUntil, refusedSince);
+            return exception;
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -201,7 +214,11 @@ internal sealed partial class PrintMailbox(
                 || Failures.IsOutOfMemory(exception)
                 || !connector.IsConnected;
             var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
-            _failedMails[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
+            _failedMails[id] = new FailedMail(
+                (earlier?.Attempts ?? 0) + 1,
+                isTransient ? retryUntil : now,
+                earlier?.RefusedSince
+            );
             return exception;
         }
     }
@@ -215,5 +232,6 @@ internal sealed partial class PrintMailbox(
     )]
     private static partial void LogMailSetAside(ILogger logger, uint uid, int attempts);
 
-    private sealed record FailedMail(int Attempts, DateTimeOffset? RetryUntil);
+    /// <param name="RefusedSince">The timestamp of the first refusal by a busy server, or null.</param>
+    private sealed record FailedMail(int Attempts, DateTimeOffset? RetryUntil, long? RefusedSince);
 }

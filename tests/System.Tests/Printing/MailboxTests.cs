@@ -373,6 +373,26 @@ public sealed class MailboxTests : IAsyncDisposable
         Assert.Equal(1, _server.Relay.ConnectionCount);
     }
 
+    [Fact]
+    public async Task Message_ThatTheServerAlwaysRefuses_DoesNotStopTheDeletion_AndIsFlaggedInTheEnd()
+    {
+        await _server.StartAsync();
+        await _server.ChangeStartAsync(ConnectedFortyDaysAgo);
+        _server.Relay.FetchRefusal = "NO [UNAVAILABLE] Try again later.";
+        await _server.DeliverOldEmailAsync(daysAgo: 0);
+        await Eventually.TrueAsync(() => _server.Relay.RefusalCount >= 1);
+
+        await _server.DeliverOldEmailAsync(daysAgo: 35, MessageFlags.Seen);
+
+        await Eventually.TrueAsync(async () => await _server.CountMessagesAsync(SearchQuery.Seen) == 0);
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.NotSeen));
+
+        _server.AddElapsedTime(TimeSpan.FromDays(3));
+
+        await _server.WaitUntilAllMailIsReadAsync();
+        Assert.Equal(1, await _server.CountMessagesAsync(SearchQuery.Flagged));
+    }
+
     private static MailboxStart ConnectedFortyDaysAgo(MailboxStart start) =>
         start with
         {
