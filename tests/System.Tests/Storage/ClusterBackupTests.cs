@@ -1,6 +1,8 @@
+using Actors.Migrations;
 using Actors.Privacy;
 using Actors.Silo.Hosting;
 using Microsoft.Extensions.Hosting;
+using Npgsql;
 
 namespace Actors.SystemTests.Storage;
 
@@ -61,6 +63,28 @@ public sealed class ClusterBackupTests : IAsyncLifetime
         Assert.Empty(state.Own);
         Assert.Equal(Path.Combine(_folder.Path, "first"), state.NewerElsewhere?.Folder);
         Assert.Null((await ReadAsync(Start("first"))).NewerElsewhere);
+    }
+
+    [Fact]
+    public async Task Upgrade_WithoutAFolder_IsRefusedUnlessTheOperatorHasABackup()
+    {
+        _database = await CreateDatabaseAsync();
+        await using var connection = new NpgsqlConnection($"{_database};Pooling=false");
+        await connection.OpenAsync(Cancellation);
+        await using (var transaction = await connection.BeginTransactionAsync(Cancellation))
+        {
+            StoredFormat.Before("2.3/").CreateTables(connection, new UpgradeHost(SecretCipher.None, null, _clock));
+            await transaction.CommitAsync(Cancellation);
+        }
+
+        var refusal = Assert.Throws<IOException>(() => Start(folder: null));
+
+        Assert.Contains("Backup:Folder is not set", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal("2.2", StoredFormat.Read(connection)!.Release.ToString());
+
+        Start(folder: null, isAutomatic: false);
+
+        Assert.True(StoredFormat.Read(connection)!.IsCurrent);
     }
 
     [Fact]
@@ -189,13 +213,19 @@ public sealed class ClusterBackupTests : IAsyncLifetime
 
     private string[] ListFiles() => Directory.GetFiles(_folder.Path, "*.backup", SearchOption.AllDirectories);
 
-    private ServiceProvider Start(string? folder, bool isSilo = false, string? passphrase = null)
+    private ServiceProvider Start(
+        string? folder,
+        bool isSilo = false,
+        string? passphrase = null,
+        bool isAutomatic = true
+    )
     {
         var data = new DataOptions { Path = Path.Combine(_folder.Path, $"data-{_processes.Count}") };
         var options = new BackupOptions
         {
             Folder = folder is null ? null : Path.Combine(_folder.Path, folder),
             Passphrase = passphrase,
+            Automatic = isAutomatic,
         };
         var process = new ServiceCollection()
             .AddLogging()

@@ -18,14 +18,13 @@ internal sealed partial class UpgradeBackup(
     /// <exception cref="IOException">No backup was made, so the upgrade must not begin.</exception>
     public void Make()
     {
-        if (!options.HasFolder(source.ConnectionString))
-        {
-            LogNoFolder();
-            return;
-        }
-
         try
         {
+            if (!options.HasFolder(source.ConnectionString))
+            {
+                throw new IOException("Backup:Folder is not set for this process.");
+            }
+
             var revision = source.ReadRevision();
             if (IsBackedUp(revision))
             {
@@ -63,10 +62,4 @@ internal sealed partial class UpgradeBackup(
         Message = "{Problem} The upgrade goes on without a backup, because Backup:Automatic is false."
     )]
     private partial void LogSkipped(string problem);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The upgrade goes on without a backup, because Backup:Folder is not set for this process."
-    )]
-    private partial void LogNoFolder();
 }
