@@ -151,6 +151,18 @@ public sealed class SessionStore(Tables tables, SecretCipher cipher, TimeProvide
             cancellationToken
         ) == 1;
 
+    /// <summary>Deletes the sessions that a user opened with other scopes than these.</summary>
+    public async Task DeleteWithOtherScopesAsync(
+        string subject,
+        IEnumerable<string> scopes,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            "DELETE FROM console_session WHERE subject = @subject AND scopes <> @scopes",
+            new { subject, scopes = string.Join(' ', scopes) },
+            cancellationToken
+        );
+
     /// <summary>Deletes a session and returns its OpenID Connect ID token, or null if it has none.</summary>
     public async Task<string?> DeleteAndGetIdTokenAsync(string id, CancellationToken cancellationToken)
     {

@@ -36,6 +36,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "OwnAccountService.RemovePasskeyAsync",
             "OwnAccountService.RenamePasskeyAsync",
             "SampleMailService.GetOwnAddressAsync",
+            "SessionService.EndOutdatedAsync",
             "SessionService.EndOwnAsync",
             "SessionService.HasTimedOutAsync",
             "SessionService.ListOwnAsync",

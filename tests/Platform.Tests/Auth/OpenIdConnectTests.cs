@@ -220,6 +220,25 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         Assert.False(await browser.IsSignedInAsync());
     }
 
+    [Theory]
+    [InlineData("staff", true)]
+    [InlineData("visitors", false)]
+    public async Task SignIn_InAnotherBrowser_EndsTheEarlierSessionIfTheGroupsHaveChanged(string roles, bool isKept)
+    {
+        var site = await sites.GetOrStartAsync(new());
+        using var office = new OidcBrowser(site.Api);
+        using var colleague = new OidcBrowser(site.Api);
+        using var home = new OidcBrowser(site.Api);
+        await office.SignInAsync(_userName);
+        await colleague.SignInAsync($"Colleague-{_userName}");
+        await site.AdvanceBothClocksAsync(seconds: 60);
+
+        await home.SubmitAllFormsAsync(CreateCredentials(_userName, roles), () => Task.CompletedTask);
+
+        Assert.Equal(isKept, await office.IsSignedInAsync());
+        Assert.True(await colleague.IsSignedInAsync());
+    }
+
     [Fact]
     public async Task BackchannelLogout_BySubject_EndsOnlyEarlierSessionsOfThatUser()
     {

@@ -144,6 +144,8 @@ internal static class OpenIdConnect
             return;
         }
 
+        var sessions = http.RequestServices.GetRequiredService<SessionService>();
+        await sessions.EndOutdatedAsync(caller);
         if (caller.Scopes.IsEmpty)
         {
             var claimValues = string.Join(", ", user.FindAll(provider.RoleClaim).Select(claim => claim.Value));
@@ -152,7 +154,7 @@ internal static class OpenIdConnect
             return;
         }
 
-        await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
+        await sessions.SignInAsync(http, caller, login);
         http.Response.Redirect(context.ReturnUri!);
     }
 

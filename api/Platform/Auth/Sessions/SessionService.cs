@@ -139,6 +139,10 @@ public sealed partial class SessionService(
         await OpenAsync(http, caller, session with { ExpiresAt = origin.LimitExpiry(session.ExpiresAt) }, login);
     }
 
+    /// <summary>Ends the sessions that a user of the identity provider opened before their groups changed.</summary>
+    internal Task EndOutdatedAsync(Caller caller) =>
+        store.DeleteWithOtherScopesAsync(caller.Id, caller.Scopes, CancellationToken.None);
+
     /// <summary>Opens a session for a staff account. Its scopes follow the current roles.</summary>
     /// <param name="account">The account as it was when its credential was checked.</param>
     public async Task SignInAsync(HttpContext http, StaffAccount account)
