@@ -54,15 +54,16 @@ public sealed class LargestImportTests
         ImportTwiceAndOneMoreAsync("permits", isWorkbook: true);
 
     [Fact]
-    public async Task Previews_OfSeveralLargeFilesAtOnce_AllWork()
+    public async Task Previews_OfAsManyLargeFilesAsOneCallerMaySend_AllWork()
     {
         await using var server = new SmallServer();
         var (path, header) = await PrepareImportAsync(server, "members");
         var file = CreateLargestCsv(header);
         (await server.SendAsync(HttpMethod.Get, "/readyz")).ShouldSucceed();
 
+        // A caller's requests in progress can have 64 MiB together.
         var replies = await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => server.UploadAsync($"{path}&preview=true", file))
+            Enumerable.Range(0, 2).Select(_ => server.UploadAsync($"{path}&preview=true", file))
         );
 
         Assert.All(replies, reply => Assert.Equal($$"""{"new":{{MaxRows}}}""", GetCounts(reply)));

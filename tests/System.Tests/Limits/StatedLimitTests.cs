@@ -106,7 +106,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task LogoBytes_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(2, 50, "2 MB", (server, megabytes) =>
+        TryAsync(2, 50, "2097152 bytes", (server, megabytes) =>
             SaveLogoAsync(server, [.. CreatePng(side: 100), .. new byte[(megabytes * Megabyte) - 10_000]])
         );
 
