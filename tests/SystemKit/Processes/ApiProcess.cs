@@ -218,9 +218,14 @@ public sealed class ApiProcess : IAsyncDisposable
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            // What a test sees must not depend on how busy this machine is.
-            Environment = { ["Limits__SlowAfter"] = "01:00:00" },
         };
+
+        // What a test sees must not depend on how busy this machine is. An earlier release would refuse the setting.
+        if (_publishFolder is null)
+        {
+            start.Environment["Limits__SlowAfter"] = "01:00:00";
+        }
+
         string[] all =
         [
             Path.Combine(ProgramFolder, "Actors.Api.dll"),
