@@ -97,7 +97,10 @@ internal static class PrintProblems
     public static readonly Problem PhotoTooLarge = Create(
         "photo_too_large",
         415,
-        Translatable("This picture has too many pixels: the limit is 70 megapixels, or less for some JPEG files. " + "Send a smaller copy or a screenshot.")
+        Translatable(
+            "This picture has too many pixels: the limit is 70 megapixels, or less for some JPEG files. "
+                + "Send a smaller copy or a screenshot."
+        )
     );
     public static readonly Problem PhotoFormat = Create(
         "photo_format",

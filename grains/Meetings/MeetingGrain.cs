@@ -152,7 +152,7 @@ internal sealed partial class MeetingGrain(
         }
 
         await CommitAsync(MeetingRules.Cancel(_saved, reason, Zone, time.GetUtcNow()));
-        var status = await conferences.EndAsync(Id, meeting);
+        var status = await conferences.EndAsync(Id, meeting, mayHaveParticipants: watch.IsRunning);
 
         // An unreachable BigBlueButton server matters only if it has people to disconnect.
         return watch.IsRunning ? status : MeetingStatus.Done;

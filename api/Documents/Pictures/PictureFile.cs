@@ -96,9 +96,7 @@ public sealed class PictureFile : IDisposable
         var ratio = (float)decoded.Height / size.Height;
         var rowsPerStrip = MaxPixelsPerStrip / decoded.Width;
         var step =
-            _codec.EncodedFormat is SKEncodedImageFormat.Png
-                ? Math.Max(1, (int)(rowsPerStrip / ratio))
-                : size.Height;
+            _codec.EncodedFormat is SKEncodedImageFormat.Png ? Math.Max(1, (int)(rowsPerStrip / ratio)) : size.Height;
         for (var top = 0; top < size.Height; top += step)
         {
             var first = Math.Max(0, (int)((top - StripOverlap) * ratio));

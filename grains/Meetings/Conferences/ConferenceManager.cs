@@ -171,7 +171,8 @@ internal sealed partial class ConferenceManager(
     /// <summary>Makes the next join ask BigBlueButton whether the conference exists.</summary>
     public void ForgetConfirmation() => _confirmed = null;
 
-    public async Task<MeetingStatus> EndAsync(Guid meetingId, StoredMeeting meeting)
+    /// <param name="mayHaveParticipants">False saves a poll, which reads all conferences of the server.</param>
+    public async Task<MeetingStatus> EndAsync(Guid meetingId, StoredMeeting meeting, bool mayHaveParticipants = true)
     {
         _confirmed = null;
         if (!await servers.ExistsAsync(meeting.Server))
@@ -190,8 +191,12 @@ internal sealed partial class ConferenceManager(
             return MeetingStatus.Unavailable;
         }
 
-        // Ignore the result. The call only triggers a poll, which updates this meeting's participant counts.
-        await grains.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(meetingId);
+        if (mayHaveParticipants)
+        {
+            // Ignore the result. The call only triggers a poll, which updates this meeting's participant counts.
+            await grains.GetBbbServerGrain(meeting.Server).PollWhetherConferenceEndedAsync(meetingId);
+        }
+
         return MeetingStatus.Done;
     }
 

@@ -8,6 +8,9 @@ public sealed class FindingPeriodStore(Tables tables)
     /// <summary>A finding that returns within this time continues its period, to keep the list short.</summary>
     private static readonly TimeSpan s_maxPause = TimeSpan.FromMinutes(1);
 
+    /// <summary>An outage can delay a save. A stored period that is later by more comes from a wrong clock.</summary>
+    private static readonly TimeSpan s_maxSaveDelay = TimeSpan.FromDays(1);
+
     public static TimeSpan MaxAge { get; } = TimeSpan.FromDays(90);
 
     /// <summary>Returns the periods, latest start first.</summary>
@@ -29,15 +32,28 @@ public sealed class FindingPeriodStore(Tables tables)
     public async Task SaveAsync(IEnumerable<FindingPeriod> periods, CancellationToken cancellationToken) =>
         await tables.WriteAsync([tables.Lock(AdvisoryLock.FindingPeriods), .. periods.Select(Save)], cancellationToken);
 
-    /// <summary>Ends the periods that a stopped process has left open, and deletes old ones.</summary>
+    /// <summary>Ends the periods that a stopped process, or one whose clock was ahead, has left open.</summary>
     /// <param name="unseenSince">Open periods that were last seen before this time are ended.</param>
-    public async Task CleanUpAsync(DateTimeOffset unseenSince, DateTimeOffset now, CancellationToken cancellationToken)
+    public async Task EndAbandonedAsync(
+        DateTimeOffset unseenSince,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
-        // Separate writes, because one that contains a deletion and changes any row has SQLite's files scrubbed.
         var end = new SqlStatement(
-            "UPDATE finding_period SET has_ended = true WHERE NOT has_ended AND seen_at < @unseenSince",
-            new { unseenSince }
+            """
+            UPDATE finding_period SET has_ended = true
+            WHERE NOT has_ended AND (seen_at < @unseenSince OR seen_at > @misdatedAfter)
+            """,
+            new { unseenSince, misdatedAfter = now + ClockSkew.Tolerance }
         );
+        await tables.WriteAsync([tables.Lock(AdvisoryLock.FindingPeriods), end], cancellationToken);
+    }
+
+    /// <summary>Deletes the periods beyond <see cref="MaxAge"/> and <see cref="MaxCount"/>.</summary>
+    /// <remarks>It is a write of its own, because a deletion has SQLite's files scrubbed if any row changes.</remarks>
+    public async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
         var delete = new SqlStatement(
             $"""
             DELETE FROM finding_period WHERE seen_at < @expiredAt OR (kind, started_at) NOT IN (
@@ -45,7 +61,6 @@ public sealed class FindingPeriodStore(Tables tables)
             """,
             new { expiredAt = now - MaxAge }
         );
-        await tables.WriteAsync([tables.Lock(AdvisoryLock.FindingPeriods), end], cancellationToken);
         await tables.WriteAsync([tables.Lock(AdvisoryLock.FindingPeriods), delete], cancellationToken);
     }
 
@@ -53,7 +68,8 @@ public sealed class FindingPeriodStore(Tables tables)
     {
         const string IsContinued = """
             kind = @Key AND (NOT has_ended OR seen_at >= @joinedSince)
-              AND started_at = (SELECT max(started_at) FROM finding_period WHERE kind = @Key)
+              AND started_at = (
+                SELECT max(started_at) FROM finding_period WHERE kind = @Key AND seen_at <= @misdatedAfter)
             """;
         return new SqlStatement(
             $"""
@@ -75,6 +91,7 @@ public sealed class FindingPeriodStore(Tables tables)
                 period.SeenAt,
                 period.HasEnded,
                 joinedSince = period.StartedAt - s_maxPause,
+                misdatedAfter = period.SeenAt + s_maxSaveDelay,
             }
         );
     }

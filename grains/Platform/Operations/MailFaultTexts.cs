@@ -51,9 +51,7 @@ public static class MailFaultTexts
             MailFault.SignInNotAllowed => Translatable(
                 "At your email provider, allow SMTP sign-in for this account, or create an app password."
             ),
-            MailFault.MailboxFull => Translatable(
-                "Delete emails from that mailbox, above all from its Sent Items. Waiting will not help."
-            ),
+            MailFault.MailboxFull => Translatable("Delete emails from that mailbox, above all from its Sent Items."),
             MailFault.DailyLimit => Translatable("Wait, or raise “Emails per day” if your provider allows more."),
             _ => Translatable("Show the mail server’s reply to your email provider or your IT team."),
         };

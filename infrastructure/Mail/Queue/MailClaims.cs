@@ -117,7 +117,7 @@ internal sealed partial class MailClaims(MailStore store, TimeProvider time, ILo
 
     [LoggerMessage(
         EventId = 3,
-        Message = "Mail {MailId} was not sent on attempt {Try}: {Verdict} ({Reason}). Next retry: {RetryAt}"
+        Message = "Mail {MailId} was not sent on attempt {Try}: {Verdict} ({Reason}). Next retry: {RetryAt:u}"
     )]
     private static partial void LogSendFailed(
         ILogger logger,

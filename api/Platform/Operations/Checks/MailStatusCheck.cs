@@ -34,7 +34,7 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
         }
         else if (stored.MailPause is { } pause)
         {
-            yield return Findings.Create(
+            var paused = Findings.Create(
                 StatusSubjects.Queues,
                 Warning,
                 Translatable("Sending emails is paused. {reason}", MailFaultTexts.GetReason(pause.Fault)),
@@ -44,6 +44,10 @@ internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
                 ),
                 pause.Reply
             );
+            yield return paused with
+            {
+                Kind = $"{paused.Kind} {pause.Fault}",
+            };
         }
         else if (stored is { MailingsWaitUntil: not null, Mail: { Overdue: > 0, Retrying: 0, Failed: not > 0 } })
         {

@@ -5,6 +5,8 @@ namespace Actors.Api.Operations;
 /// <summary>Warns about each process whose .NET runtime lacks security fixes. A release contains its own.</summary>
 internal sealed class RuntimeStatusCheck() : StatusCheck(order: 410)
 {
+    public override bool KeepsNames => true;
+
     public override IEnumerable<Finding> Evaluate(StatusReport status) =>
         from process in status.RunningProcesses
         where Version.TryParse(process.RuntimeVersion, out var version) && version < DotNetRuntime.Minimum

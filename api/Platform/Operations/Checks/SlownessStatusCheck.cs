@@ -17,7 +17,7 @@ internal sealed class SlownessStatusCheck() : StatusCheck(order: 160)
             }
 
             var (cause, remedy) = Explain(slowness);
-            var seconds = (long)Math.Ceiling(slowness.LongestSeconds);
+            var seconds = Math.Max(1, (long)Math.Round(slowness.LongestSeconds));
             var operations = string.Join(", ", slowness.Operations);
             var finding = Findings.Create(
                 StatusSubjects.Requests,

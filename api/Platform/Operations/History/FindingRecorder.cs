@@ -4,6 +4,7 @@ namespace Actors.Api.Operations;
 internal sealed class FindingRecorder(
     FindingLedger ledger,
     FindingPeriodStore store,
+    DateGuard dates,
     TimeProvider time,
     ILogger<FindingRecorder> logger
 ) : PeriodicService(TimeSpan.FromSeconds(5), time, logger)
@@ -30,7 +31,12 @@ internal sealed class FindingRecorder(
             {
                 // A restart often ends a finding. If another process still has it, its next refresh reopens the period.
                 var unseenSince = _refreshedTimestamp is null ? now : now - (3 * s_refreshInterval);
-                await store.CleanUpAsync(unseenSince, now, cancellationToken);
+                await store.EndAbandonedAsync(unseenSince, now, cancellationToken);
+                if (await dates.FindDoubtAsync(cancellationToken) is null)
+                {
+                    await store.DeleteOldAsync(now, cancellationToken);
+                }
+
                 _refreshedTimestamp = Time.GetTimestamp();
             }
         }

@@ -91,15 +91,33 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
             await store.SaveAsync(minutes.Select(i => CreatePeriod($"{i}", i, i, hasEnded: false)), Cancellation);
         }
 
-        await store.CleanUpAsync(AtMinute(3), AtMinute(600), Cancellation);
+        await store.DeleteOldAsync(AtMinute(600), Cancellation);
+        await store.EndAbandonedAsync(AtMinute(3), AtMinute(600), Cancellation);
         var count = await Storage
             .GetService<Tables>()
             .FindAsync<int>("SELECT count(*) FROM finding_period", parameters: null, Cancellation);
         Assert.Equal(FindingPeriodStore.MaxCount, count);
         Assert.Equal("2", Assert.Single(await store.ListAsync(Cancellation), period => period.HasEnded).Key);
 
-        await store.CleanUpAsync(AtMinute(3), AtMinute(501) + FindingPeriodStore.MaxAge, Cancellation);
+        await store.DeleteOldAsync(AtMinute(501) + FindingPeriodStore.MaxAge, Cancellation);
         Assert.Equal("501", Assert.Single(await store.ListAsync(Cancellation)).Key);
+    }
+
+    [Fact]
+    public async Task FindingPeriods_FromAClockThatWasAhead_EndAndHideNoLaterOne()
+    {
+        const int NextYear = 600_000;
+        var store = Storage.GetService<FindingPeriodStore>();
+        await store.SaveAsync([CreatePeriod("a", NextYear, NextYear, hasEnded: false)], Cancellation);
+
+        await store.SaveAsync([CreatePeriod("a", 10, 10, hasEnded: false)], Cancellation);
+        await store.EndAbandonedAsync(AtMinute(10), AtMinute(10), Cancellation);
+
+        var periods = await store.ListAsync(Cancellation);
+        Assert.Equal(
+            [(AtMinute(NextYear), true), (AtMinute(10), false)],
+            periods.Select(period => (period.StartedAt, period.HasEnded))
+        );
     }
 
     private static DateTimeOffset AtMinute(int minute) => DateTimeOffset.UnixEpoch.AddYears(56).AddMinutes(minute);

@@ -14,11 +14,12 @@ public sealed class ImportTicketStore(Tables tables)
         """;
 
     internal async Task<int> CountAsync(string campaign, CancellationToken cancellationToken) =>
-        (int)await tables.FindAsync<long>(
-            "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign",
-            new { campaign },
-            cancellationToken
-        );
+        (int)
+            await tables.FindAsync<long>(
+                "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign",
+                new { campaign },
+                cancellationToken
+            );
 
     internal ValueTask<bool> HasMoreThanAsync(string campaign, int count, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(

@@ -1,7 +1,8 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>A file and the tickets of its event do not fit into memory together.</summary>
-public sealed class PlanTooLargeException(int ticketCount, int maxRows) : Exception("The plan does not fit into memory.")
+public sealed class PlanTooLargeException(int ticketCount, int maxRows)
+    : Exception("The plan does not fit into memory.")
 {
     public int TicketCount => ticketCount;
 

@@ -39,7 +39,8 @@ internal static class RepeatedRows
     }
 
     private static IEnumerable<PlannedRow> NumberEqualRows(List<PlannedRow> rows) =>
-        Occurrences.Group(rows)
+        Occurrences
+            .Group(rows)
             .Where(same => same.Count() > 1)
             .SelectMany(same => same.Select((row, index) => row with { Occurrence = index }));
 
@@ -110,7 +111,8 @@ internal static class RepeatedRows
     /// <summary>A list with quantities needs a line for each ticket type, so that is no repetition.</summary>
     private static List<PlannedRow> FindRepetitions(List<PlannedRow> rows) =>
         [
-            .. Occurrences.Group(rows.Where(row => row is { IsValid: true, Key.Name: not "" }))
+            .. Occurrences
+                .Group(rows.Where(row => row is { IsValid: true, Key.Name: not "" }))
                 .Where(same => same.Count() > 1)
                 .SelectMany(same => same.GroupBy(row => row.Incoming.Quantity is null ? null : row.Type?.Id))
                 .SelectMany(same => same.Where(row => row.Line != same.First().Line))
