@@ -34,6 +34,9 @@ public static class MemoryHosting
     }
 
     /// <summary>Returns unused memory to the operating system after a busy period.</summary>
-    public static void AddMemoryReleaser(this IServiceCollection services) =>
+    public static void AddMemoryReleaser(this IServiceCollection services)
+    {
+        NativeHeap.ReturnLargeBlocks();
         services.AddHostedService<MemoryReleaser>();
+    }
 }

@@ -2,7 +2,7 @@ using static Actors.SystemTests.Limits.LargeFiles;
 
 namespace Actors.SystemTests.Limits;
 
-/// <summary>Tries each stated limit of size or count just below and far above, in one process with 512 MB.</summary>
+/// <summary>Tries each stated limit of size or count just below and far above, in a process with 512 MB.</summary>
 /// <remarks>Each limit is a fact, because a filter cannot select one row of a theory.</remarks>
 public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallServer>
 {
@@ -31,7 +31,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task ImportCells_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(59, 140, "6 million cells", (server, columns) =>
+        TryAloneAsync(59, 140, "6 million cells", (server, columns) =>
             server.UploadAsync(MemberPreview, ToCsv(ListCells(rows: 100_000, columns, columns < 60 ? 4 : 1)))
         );
 
@@ -98,7 +98,7 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
 
     [Fact]
     public Task PrintPicture_WorksBelow_AndIsNamedAbove() =>
-        TryAsync(8_300, 16_000, "70 megapixels", (server, side) => PrintAsync(server, "a.png", CreatePng(side)));
+        TryAloneAsync(8_300, 16_000, "70 megapixels", (server, side) => PrintAsync(server, "a.png", CreatePng(side)));
 
     [Fact]
     public Task LogoPixels_WorksBelow_AndIsNamedAbove() =>
@@ -141,15 +141,36 @@ public sealed class StatedLimitTests(SmallServer shared) : IClassFixture<SmallSe
             ));
 
     [Fact]
-    public Task DossierBytes_WorksBelow_AndIsNamedAbove() => TryAsync(63, 200, "67108864 bytes", SaveDossierAsync);
+    public Task DossierBytes_WorksBelow_AndIsNamedAbove() => TryAloneAsync(63, 200, "67108864 bytes", SaveDossierAsync);
+
+    private Task TryAsync(int below, int above, string refusal, Func<SmallServer, int, Task<LimitReply>> send) =>
+        TryOnAsync(shared, below, above, refusal, send);
+
+    /// <summary>Uses a new process, for a limit that takes most of the memory and so fails beside other large work.</summary>
+    private static async Task TryAloneAsync(
+        int below,
+        int above,
+        string refusal,
+        Func<SmallServer, int, Task<LimitReply>> send
+    )
+    {
+        await using var server = new SmallServer();
+        await TryOnAsync(server, below, above, refusal, send);
+    }
 
     /// <param name="refusal">The words with which the refusal names the limit, without commas.</param>
-    private async Task TryAsync(int below, int above, string refusal, Func<SmallServer, int, Task<LimitReply>> send)
+    private static async Task TryOnAsync(
+        SmallServer server,
+        int below,
+        int above,
+        string refusal,
+        Func<SmallServer, int, Task<LimitReply>> send
+    )
     {
-        var accepted = await send(shared, below);
+        var accepted = await send(server, below);
         Assert.DoesNotContain("\"too_many\"", accepted.ShouldSucceed().Body, StringComparison.Ordinal);
 
-        var refused = await send(shared, above);
+        var refused = await send(server, above);
         var text = refused.Body.Replace(",", "", StringComparison.Ordinal);
         Assert.True(refused.Status < 500 && text.Contains(refusal, StringComparison.Ordinal), refused.Summary);
     }
