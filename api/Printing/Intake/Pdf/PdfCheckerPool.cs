@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// A pool of worker processes that open uploaded files. If a file crashes or hangs a worker, the file is rejected and
 /// the worker is replaced. Each sender's files are checked one at a time, so one sender cannot occupy the whole pool.
 /// </summary>
-internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheckerPool> logger) : IDisposable
+internal sealed partial class PdfCheckerPool : IDisposable
 {
     private const int MaxQueued = 1_000;
 
@@ -22,7 +22,16 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     );
     private readonly ConcurrentStack<PdfChecker> _idleCheckers = new();
     private readonly ConcurrentDictionary<PdfChecker, bool> _allCheckers = new();
-    private readonly ILogger<PdfCheckerPool> _logger = logger;
+    private readonly TimeProvider _time;
+    private readonly ILogger<PdfCheckerPool> _logger;
+    private readonly ITimer _idleTimer;
+
+    public PdfCheckerPool(TimeProvider time, ILogger<PdfCheckerPool> logger)
+    {
+        _time = time;
+        _logger = logger;
+        _idleTimer = time.CreateTimer(_ => StopIdle(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    }
 
     /// <summary>
     /// The sender of the files that API clients send without an owner. It may use all workers but one.
@@ -65,11 +74,12 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
             var pages = await checker.RunAsync(
                 request,
                 isNew ? cpuTime + s_cpuTimePerFile : cpuTime,
-                time,
+                _time,
                 cancellationToken
             );
             _idleCheckers.Push(checker);
             checker = null;
+            _idleTimer.Change(WorkerMemory.IdleTimeout, Timeout.InfiniteTimeSpan);
             return pages;
         }
         catch (IOException exception) when (!Failures.IsDependencyUnavailable(exception))
@@ -86,14 +96,29 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
         {
             if (checker is not null)
             {
-                _allCheckers.TryRemove(checker, out _);
-                checker.Dispose();
+                Stop(checker);
             }
         }
     }
 
+    private void StopIdle()
+    {
+        while (_idleCheckers.TryPop(out var checker))
+        {
+            Stop(checker);
+        }
+    }
+
+    private void Stop(PdfChecker checker)
+    {
+        _allCheckers.TryRemove(checker, out _);
+        checker.Dispose();
+    }
+
     public void Dispose()
     {
+        _idleTimer.Dispose();
+
         // Kill busy workers too. A worker that hangs on a file would otherwise outlive this process.
         foreach (var checker in _allCheckers.Keys)
         {

@@ -12,6 +12,9 @@ internal static class WorkerMemory
     /// <summary>The number of workers: one in 512 MB, and four from 2 GB.</summary>
     public static int WorkerCount => (int)Math.Clamp(s_apiHeapBytes / MaxHeapBytes, 1, MaxWorkers);
 
+    /// <summary>How long a worker waits for another file. In 512 MB, a full heap leaves no room for its 35 MB.</summary>
+    public static TimeSpan IdleTimeout => WorkerCount == 1 ? TimeSpan.FromSeconds(3) : Timeout.InfiniteTimeSpan;
+
     /// <summary>The limit on each worker's heap.</summary>
     public static long HeapBytes => Math.Min(MaxHeapBytes, s_apiHeapBytes / 2);
 
