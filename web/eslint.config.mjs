@@ -1,6 +1,7 @@
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
 import tseslint from 'typescript-eslint';
+import { moduleBoundaries } from './build/module-boundaries.mjs';
 import { noImportCycles } from './build/no-import-cycles.mjs';
 
 export default defineConfig(
@@ -27,16 +28,16 @@ export default defineConfig(
       '@typescript-eslint/no-explicit-any': 'error',
     },
   },
-  // Both throw if site data is blocked. Use src/ui/site-data.ts instead.
+  // Both throw if site data is blocked. Use src/shared/browser/site-data.ts instead.
   { files: ['src/**'], rules: { 'no-restricted-globals': ['error', 'localStorage', 'sessionStorage'] } },
   {
     files: ['src/**/*.ts'],
-    plugins: { local: { rules: { 'no-import-cycles': noImportCycles } } },
-    rules: { 'local/no-import-cycles': 'error' },
+    plugins: { local: { rules: { 'no-import-cycles': noImportCycles, 'module-boundaries': moduleBoundaries } } },
+    rules: { 'local/no-import-cycles': 'error', 'local/module-boundaries': 'error' },
   },
   {
     files: ['src/**'],
-    ignores: ['src/i18n/**', 'src/shared/admission/days.ts'],
+    ignores: ['src/shared/i18n/**', 'src/tallying/admission/days.ts'],
     rules: {
       'no-restricted-syntax': [
         'error',
@@ -45,7 +46,7 @@ export default defineConfig(
             '[callee.property.name=/^toLocale(Date|Time)?String$/], ' +
             '[callee.property.name=DateTimeFormat][arguments.length>0], ' +
             'ImportSpecifier[imported.name=getDateFormatIn]',
-          message: 'Use getDateFormat from src/i18n, which applies the language and the region.',
+          message: 'Use getDateFormat from src/shared/i18n, which applies the language and the region.',
         },
       ],
     },

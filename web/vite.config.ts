@@ -42,7 +42,7 @@ export default defineConfig({
         news: 'news.html',
         notifications: 'notifications.html',
         permit: 'permit.html',
-        event: 'src/event/event.css',
+        event: 'src/tallying/event-page/event.css',
       },
       output: {
         // Nearly every page needs these small modules, and they compress much better as one file.
@@ -50,7 +50,7 @@ export default defineConfig({
           groups: [
             {
               name: 'common',
-              test: /preload-helper|src[\\/](i18n[\\/]|shared[\\/]hex\.ts|ui[\\/](dom|http|site-data)\.ts)/,
+              test: /preload-helper|src[\\/]shared[\\/](i18n[\\/]|\w+[\\/](hex|dom|http|site-data)\.ts)/,
             },
           ],
         },

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 /// <remarks>
 /// print-api routes return no error code, so the print page recognises some errors by a phrase of their English
-/// message, such as "too many files". Check web/src/print/problems.ts before you reword one.
+/// message, such as "too many files". Check web/src/printing/print-page/api/problems.ts before you reword one.
 /// </remarks>
 internal static class PrintProblems
 {

@@ -1,6 +1,6 @@
 namespace Actors.Localization;
 
-/// <summary>Reads a code, number or date from any keyboard, like <c>web/src/shared/typed-code.ts</c>.</summary>
+/// <summary>Reads a code, number or date from any keyboard, like <c>web/src/shared/text/typed-code.ts</c>.</summary>
 public static class TypedCode
 {
     /// <summary>Converts the digits of all scripts to ASCII, and removes direction marks.</summary>

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
-import { hashKey } from '../src/i18n/catalog.ts';
+import { hashKey } from '../src/shared/i18n/catalog.ts';
 import { listIncludes } from './layout.ts';
 import { readCatalogs, type Catalog } from './translations/catalog.mjs';
 import { extract, getKey } from './translations/extract.mjs';

@@ -17,7 +17,7 @@ const head = `
 const include = /<!-- include (\w+) -->/g;
 const iconPlaceholder = /<svg data-icon="([\w-]+)"><\/svg>/g;
 
-const getIncludePath = (name: string): string => `src/ui/${name}.html`;
+const getIncludePath = (name: string): string => `src/shared/ui/${name}.html`;
 
 /** Returns the files that a page includes, relative to web/. */
 export const listIncludes = (html: string): string[] =>
@@ -26,11 +26,11 @@ export const listIncludes = (html: string): string[] =>
 /**
  * Adds the markup that pages share:
  * - the start of the head, with the organisation's colours and icons;
- * - `src/ui/header.html` for `<!-- include header -->`, and likewise the footer;
+ * - `src/shared/ui/header.html` for `<!-- include header -->`, and likewise the footer;
  * - the language and direction of what staff wrote, for the attribute `data-organiser-text`;
  * - the Lucide icon for `<svg data-icon="printer"></svg>`.
  *
- * It also marks the page as untranslated (see src/i18n/page.ts).
+ * It also marks the page as untranslated (see src/shared/i18n/page.ts).
  */
 export function layout(): Plugin {
   let webRoot = '';

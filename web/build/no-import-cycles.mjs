@@ -9,7 +9,7 @@ const compilerOptions = { moduleResolution: ts.ModuleResolutionKind.Bundler };
  * @param {string} file
  * @param {string} text
  */
-function findImports(file, text) {
+export function findImports(file, text) {
   return ts.preProcessFile(text).importedFiles.flatMap(({ fileName, pos }) => {
     if (!fileName.startsWith('.')) return [];
     const { resolvedModule } = ts.resolveModuleName(fileName, file, compilerOptions, ts.sys);

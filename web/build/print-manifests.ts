@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { getAcceptedTypes, allFormats } from '../src/print/formats.ts';
+import { getAcceptedTypes, allFormats } from '../src/printing/print-page/files/formats.ts';
 import { readCatalogs } from './translations/catalog.mjs';
 import { getKey } from './translations/extract.mjs';
 
@@ -45,7 +45,7 @@ function createManifest(language: string, name: string): object {
     scope: '/print',
     display: 'standalone',
     share_target: {
-      // Must match shareTargetPath in src/shared/share-target.ts.
+      // Must match shareTargetPath in src/printing/print-page/storage/share-target.ts.
       action: '/print/share',
       method: 'POST',
       enctype: 'multipart/form-data',

@@ -15,34 +15,34 @@ const scripts: readonly StandaloneScript[] = [
   {
     folder: '_console',
     file: 'console.js',
-    lib: { entry: 'src/console/main.ts', formats: ['iife'], name: 'staffConsole', cssFileName: 'console' },
+    lib: { entry: 'src/platform/console/main.ts', formats: ['iife'], name: 'staffConsole', cssFileName: 'console' },
   },
   // Portals on other sites load these two.
-  { folder: 'push', file: 'client.js', lib: { entry: 'src/push/client.ts', formats: ['es'] } },
+  { folder: 'push', file: 'client.js', lib: { entry: 'src/notifications/push/client.ts', formats: ['es'] } },
   {
     folder: 'push',
     file: 'sw.js',
-    lib: { entry: 'src/sw/portal.ts', formats: ['iife'], name: 'actorsPush' },
+    lib: { entry: 'src/notifications/service-worker/portal.ts', formats: ['iife'], name: 'actorsPush' },
   },
-  { folder: '.', file: 'news-worker.js', lib: { entry: 'src/sw/news.ts', formats: ['iife'], name: 'sw' } },
-  { folder: '.', file: 'print-worker.js', lib: { entry: 'src/sw/print.ts', formats: ['iife'], name: 'sw' } },
+  { folder: '.', file: 'news-worker.js', lib: { entry: 'src/notifications/service-worker/news.ts', formats: ['iife'], name: 'sw' } },
+  { folder: '.', file: 'print-worker.js', lib: { entry: 'src/printing/print-page/service-worker/main.ts', formats: ['iife'], name: 'sw' } },
   {
     folder: '.',
     file: 'join.js',
-    lib: { entry: 'src/meeting/confirmation.ts', formats: ['iife'], name: 'join' },
+    lib: { entry: 'src/meetings/confirmation.ts', formats: ['iife'], name: 'join' },
   },
   {
     folder: '_ticket',
     file: 'ticket.js',
-    lib: { entry: 'src/ticket/main.ts', formats: ['iife'], name: 'ticket', cssFileName: 'ticket' },
+    lib: { entry: 'src/tallying/ticket-page/main.ts', formats: ['iife'], name: 'ticket', cssFileName: 'ticket' },
   },
   {
     folder: '.',
     file: 'ticket-worker.js',
-    lib: { entry: 'src/sw/ticket.ts', formats: ['iife'], name: 'sw' },
+    lib: { entry: 'src/tallying/ticket-page/service-worker/main.ts', formats: ['iife'], name: 'sw' },
   },
   // Last, because Actors.Web.proj takes this file as proof of a complete build.
-  { folder: '.', file: 'sw.js', lib: { entry: 'src/sw/index.ts', formats: ['iife'], name: 'sw' } },
+  { folder: '.', file: 'sw.js', lib: { entry: 'src/site/service-worker/main.ts', formats: ['iife'], name: 'sw' } },
 ];
 
 /** After the pages, bundles the scripts that need a fixed URL and can share no chunk with them. */

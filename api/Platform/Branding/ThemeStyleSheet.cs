@@ -1,6 +1,6 @@
 namespace Actors.Api.Branding;
 
-/// <summary>Writes the style sheet that replaces the default colours of web/src/ui/tokens.css.</summary>
+/// <summary>Writes the style sheet that replaces the default colours of web/src/shared/styles/tokens.css.</summary>
 internal static class ThemeStyleSheet
 {
     /// <remarks>The selectors start with <c>html</c>, so that they win in any order of the style sheets.</remarks>

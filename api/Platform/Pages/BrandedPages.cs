@@ -16,10 +16,10 @@ public sealed class BrandedPages(
 
     public const string HtmlContentType = "text/html; charset=utf-8";
 
-    /// <summary>Must match web/src/sw/index.ts.</summary>
+    /// <summary>Must match web/src/site/service-worker/main.ts.</summary>
     private const string BrandVersionMarker = "__BRAND_VERSION__";
 
-    /// <summary>Must match web/src/sw/index.ts.</summary>
+    /// <summary>Must match web/src/site/service-worker/main.ts.</summary>
     private const string HiddenPagesMarker = "__HIDDEN_PAGES__";
 
     private readonly ConcurrentDictionary<string, RenderedFile> _files = new(StringComparer.OrdinalIgnoreCase);

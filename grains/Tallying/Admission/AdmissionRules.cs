@@ -2,7 +2,7 @@ namespace Actors.Tallying.Admission;
 
 /// <summary>Decides whether a certificate may enter a zone. All methods are pure functions.</summary>
 /// <remarks>
-/// The scanner page has the same rules in <c>web/src/shared/admission</c>, so that it gives the same answers offline.
+/// The scanner page has the same rules in <c>web/src/tallying/admission</c>, so that it gives the same answers offline.
 /// Both implementations run the cases in <c>tests/admission/cases.json</c>.
 /// </remarks>
 public static class AdmissionRules

@@ -67,7 +67,7 @@ public sealed partial class PaletteTests
     [Fact]
     public async Task DefaultTokens_InTheStyleSheet_EqualTheDefaultPalette()
     {
-        var path = Repository.PathOf("web/src/ui/tokens.css");
+        var path = Repository.PathOf("web/src/shared/styles/tokens.css");
         var sheet = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
         var palette = new OrganisationProfile().Palette;
         var dark = ThemeStyleSheet.GetTokens(palette.Dark).ToList();

@@ -17,7 +17,7 @@ const sourcePatterns = [
   '{infrastructure,grains,silo,api}/**/*.{cs,razor}',
   '{infrastructure,grains,silo,api}/**/Templates/**/*.{html,txt}',
   'web/src/**/*.ts',
-  'web/{*,src/ui/*}.html',
+  'web/{*,src/shared/ui/*}.html',
   'web/build/*.ts',
 ];
 

@@ -1,4 +1,4 @@
-import { localData } from '../ui/site-data';
+import { localData } from '../shared/browser/site-data';
 
 /** Actors 0.0 and 0.1 kept the chosen language under these keys. The second was for the print pages. */
 const storageKeys = ['actors.language', 'actors.print.language'];

@@ -1,4 +1,4 @@
-import { localData } from '../ui/site-data';
+import { localData } from '../shared/browser/site-data';
 
 const storageKey = 'actors.terminal.running';
 

@@ -1,6 +1,6 @@
 // Up to Actors 2.3, the public pages kept a visitor in local storage without asking whose device it was.
-import { toHex } from '../shared/hex';
-import { localData } from '../ui/site-data';
+import { toHex } from '../shared/text/hex';
+import { localData } from '../shared/browser/site-data';
 
 interface Member {
   readonly surname: string;

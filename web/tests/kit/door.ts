@@ -1,10 +1,10 @@
-import type { PeerCredential } from '../../src/peers/shared-scans';
-import { decide } from '../../src/shared/admission/decide';
-import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { parseAnswer, parseOverride, parseTerms } from '../../src/shared/admission/parsing';
-import { defaultRules, type Ticket } from '../../src/shared/admission/rules';
-import { computeTerms } from '../../src/shared/admission/terms';
-import type { Signed } from '../../src/shared/database';
+import type { PeerCredential } from '../../src/tallying/peers/shared-scans';
+import { decide } from '../../src/tallying/admission/decide';
+import { fold, getVisit, type AdmissionEvent } from '../../src/tallying/admission/fold';
+import { parseAnswer, parseOverride, parseTerms } from '../../src/tallying/admission/parsing';
+import { defaultRules, type Ticket } from '../../src/tallying/admission/rules';
+import { computeTerms } from '../../src/tallying/admission/terms';
+import type { Signed } from '../../src/tallying/storage/database';
 import { writeSnapshot, type SnapshotTicket } from './snapshot';
 
 export interface UploadedEvent {

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Signed } from '../../src/shared/database';
+import type { Signed } from '../../src/tallying/storage/database';
 import type { Door, UploadedEvent } from './door';
 
 export type Fault =

@@ -1,5 +1,5 @@
 import { encode as encodeBase45 } from 'base45';
-import { buildSignatureInput, type SigningKey } from '../../src/shared/certificate';
+import { buildSignatureInput, type SigningKey } from '../../src/tallying/certificates/certificate';
 import { cborBytes, cborInt, cborMap, cborText, concat } from './cbor-writer';
 
 export interface ClaimsInput {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { readCatalog } from '../../build/translations/catalog.mjs';
-import { hashKey, type Catalog } from '../../src/i18n/catalog';
-import { activateLanguage } from '../../src/i18n/translate';
+import { hashKey, type Catalog } from '../../src/shared/i18n/catalog';
+import { activateLanguage } from '../../src/shared/i18n/translate';
 
 const root = join(import.meta.dirname, '../../..');
 const loadedCatalogs = new Map<string, Catalog>();

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseDump, TaggedValue } from '../../fixtures/phone/browser-storage';
 import type { PhoneFixture } from '../../fixtures/phone/record-phone';
-import { databaseName } from '../../src/shared/database';
+import { databaseName } from '../../src/tallying/storage/database';
 import { freshDatabase } from './readers';
 
 const folder = join(import.meta.dirname, '../../../tests/Fixtures');

@@ -1,10 +1,10 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { Gossip, type LinkRejection } from '../../src/peers/gossip';
-import { Ledger } from '../../src/peers/ledger';
-import { createKeyPair, signMessage } from '../../src/peers/signatures';
-import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/shared/database';
-import { recordLocalScan } from '../../src/shared/tally/scans';
+import { Gossip, type LinkRejection } from '../../src/tallying/peers/gossip';
+import { Ledger } from '../../src/tallying/peers/ledger';
+import { createKeyPair, signMessage } from '../../src/tallying/peers/signatures';
+import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/tallying/storage/database';
+import { recordLocalScan } from '../../src/tallying/scans/scans';
 import { scanOf, storedReader } from './readers';
 
 export const passSeconds = 12 * 3600;
@@ -63,7 +63,7 @@ export class TestPhone {
   ): Promise<TestPhone> {
     vi.resetModules();
     vi.stubGlobal('indexedDB', new IDBFactory());
-    const { openDatabase } = await import('../../src/shared/database');
+    const { openDatabase } = await import('../../src/tallying/storage/database');
     const reader = { ...storedReader(crypto.randomUUID(), name), id: crypto.randomUUID(), ...settings };
     const phone = new TestPhone(reader, await openDatabase());
     await phone.restart();

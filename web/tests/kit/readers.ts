@@ -1,14 +1,14 @@
-import { defaultRules } from '../../src/shared/admission/rules';
-import type { SigningKey } from '../../src/shared/certificate';
+import { defaultRules } from '../../src/tallying/admission/rules';
+import type { SigningKey } from '../../src/tallying/certificates/certificate';
 import {
   closeDatabase,
   databaseName,
   type Direction,
   type StoredReader,
   type TallyRecord,
-} from '../../src/shared/database';
-import { withIndexKeys } from '../../src/shared/tally/records';
-import type { Scan } from '../../src/shared/tally/scans';
+} from '../../src/tallying/storage/database';
+import { withIndexKeys } from '../../src/tallying/scans/records';
+import type { Scan } from '../../src/tallying/scans/scans';
 import { snapshotKind } from './snapshot';
 
 export const north = '11111111-1111-4111-8111-111111111111';

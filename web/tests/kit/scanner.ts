@@ -1,7 +1,7 @@
-import { ScanEvaluator, type ReaderSessionView } from '../../src/reader/scan-evaluator';
-import type { SigningKey } from '../../src/shared/certificate';
-import { openDatabase } from '../../src/shared/database';
-import { sendQuestion, syncCertificates } from '../../src/shared/sync';
+import { ScanEvaluator, type ReaderSessionView } from '../../src/tallying/scanner/evaluation/scan-evaluator';
+import type { SigningKey } from '../../src/tallying/certificates/certificate';
+import { openDatabase } from '../../src/tallying/storage/database';
+import { sendQuestion, syncCertificates } from '../../src/tallying/sync/sync';
 import { Door } from './door';
 import { fakeNetwork } from './fake-fetch';
 import { freshDatabase, north, south, storedReader } from './readers';

@@ -1,9 +1,9 @@
-import type { ActorsDb, StoredReader, TallyRecord } from '../../src/shared/database';
-import { parseEventReply, toUploadedEvent, type EventReply } from '../../src/shared/reader-api';
-import { loadSnapshot } from '../../src/shared/snapshot/storage';
-import { createQuestion } from '../../src/shared/tally/questions';
-import { loadOccupancyIfEnforced, previewScan, type Scan } from '../../src/shared/tally/scans';
-import { readVisitRecords } from '../../src/shared/tally/visits';
+import type { ActorsDb, StoredReader, TallyRecord } from '../../src/tallying/storage/database';
+import { parseEventReply, toUploadedEvent, type EventReply } from '../../src/tallying/api/reader-api';
+import { loadSnapshot } from '../../src/tallying/snapshot/storage';
+import { createQuestion } from '../../src/tallying/scans/questions';
+import { loadOccupancyIfEnforced, previewScan, type Scan } from '../../src/tallying/scans/scans';
+import { readVisitRecords } from '../../src/tallying/scans/visits';
 import type { Door } from './door';
 
 /** Returns the answer that a phone would give from what it has stored. */

@@ -1,6 +1,6 @@
-import { isPassage, isUndoOf, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { splitNameIntoWords } from '../../src/shared/names';
-import { getPageNumber } from '../../src/shared/snapshot/format';
+import { isPassage, isUndoOf, type AdmissionEvent } from '../../src/tallying/admission/fold';
+import { splitNameIntoWords } from '../../src/tallying/certificates/names';
+import { getPageNumber } from '../../src/tallying/snapshot/format';
 
 export const snapshotKind = 'names';
 export const entryLimit = 5;

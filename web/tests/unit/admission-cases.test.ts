@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../../src/shared/admission/answers';
-import { decide } from '../../src/shared/admission/decide';
-import { answerExit, fold, getVisit, isInside, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { mainZone, type Ticket } from '../../src/shared/admission/rules';
-import { computeTerms } from '../../src/shared/admission/terms';
-import { parseUnixSeconds } from '../../src/shared/json';
+import type { Answer } from '../../src/tallying/admission/answers';
+import { decide } from '../../src/tallying/admission/decide';
+import { answerExit, fold, getVisit, isInside, type AdmissionEvent } from '../../src/tallying/admission/fold';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { mainZone, type Ticket } from '../../src/tallying/admission/rules';
+import { computeTerms } from '../../src/tallying/admission/terms';
+import { parseUnixSeconds } from '../../src/tallying/common/json';
 
 interface Version {
   readonly from?: string;

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { getDayEndAfter } from '../../src/shared/admission/days';
-import { decide } from '../../src/shared/admission/decide';
-import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
+import { getDayEndAfter } from '../../src/tallying/admission/days';
+import { decide } from '../../src/tallying/admission/decide';
+import { fold, getVisit, type AdmissionEvent } from '../../src/tallying/admission/fold';
 import {
   defaultZone,
   policies,
@@ -10,7 +10,7 @@ import {
   type Rules,
   type Ticket,
   type Zone,
-} from '../../src/shared/admission/rules';
+} from '../../src/tallying/admission/rules';
 
 const hour = 3600;
 const day = 24 * hour;

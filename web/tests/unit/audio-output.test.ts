@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { AudioOutput } from '../../src/ui/audio-output';
+import { AudioOutput } from '../../src/tallying/scanner/device/audio-output';
 import { FakePage } from '../kit/fake-page';
 
 let page: FakePage;

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Mesh } from '../../src/peers/mesh';
-import { AutoConnector } from '../../src/peers/auto-connector';
+import type { Mesh } from '../../src/tallying/peers/mesh';
+import { AutoConnector } from '../../src/tallying/peers/auto-connector';
 import { north, storedReader } from '../kit/readers';
 
-vi.mock('../../src/peers/link-code', () => ({
+vi.mock('../../src/tallying/peers/link-code', () => ({
   parseLinkCode: (text: string) => text,
   formatLinkCode: () => 'own',
 }));

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { BadgeReprinter, canReprintBadge } from '../../src/reader/badge-reprinter';
+import { BadgeReprinter, canReprintBadge } from '../../src/tallying/scanner/history/badge-reprinter';
 
 const shown = vi.hoisted(() => new Map<string, () => string>());
 
-vi.mock('../../src/reader/notices', () => ({
+vi.mock('../../src/tallying/scanner/ui/notices', () => ({
   notices: {
     show: (id: string, { text }: { text: () => string }) => shown.set(id, text),
     hide: (id: string) => shown.delete(id),

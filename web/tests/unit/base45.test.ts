@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { encode as encodeBase45 } from 'base45';
-import { decodeBase45 } from '../../src/shared/certificate';
+import { decodeBase45 } from '../../src/tallying/certificates/certificate';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { needsOnlineSearch } from '../../src/reader/search-coverage';
-import { downloadSnapshot } from '../../src/shared/snapshot/download';
+import { AttendeeSearch } from '../../src/tallying/scanner/desk/attendee-search';
+import { needsOnlineSearch } from '../../src/tallying/scanner/desk/search-coverage';
+import { downloadSnapshot } from '../../src/tallying/snapshot/download';
 import { createScanner } from '../kit/scanner';
 
 const id = (digit: number) => `33333333-3333-4333-8333-33333333333${digit}`;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { CameraView } from '../../src/reader/camera-view';
+import { CameraView } from '../../src/tallying/scanner/input/camera-view';
 import { FakePage } from '../kit/fake-page';
 
-vi.mock('../../src/reader/storage', () => ({ askForPersistence() {} }));
-vi.mock('../../src/camera/decoder', () => ({
+vi.mock('../../src/tallying/scanner/device/storage', () => ({ askForPersistence() {} }));
+vi.mock('../../src/shared/camera/decoder', () => ({
   createDecoder: (codeSet: string) =>
     Promise.resolve({
       codeSet,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CborTag, decodeCbor } from '../../src/shared/cbor';
+import { CborTag, decodeCbor } from '../../src/tallying/certificates/cbor';
 
 const hex = (text: string) => Uint8Array.fromHex(text);
 

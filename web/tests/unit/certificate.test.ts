@@ -5,7 +5,7 @@ import {
   decodeClaims,
   parseShortCode,
   getValidityAt,
-} from '../../src/shared/certificate';
+} from '../../src/tallying/certificates/certificate';
 import { cborInt, cborMap, cborText } from '../kit/cbor-writer';
 import { encodeClaims, Issuer } from '../kit/issuer';
 

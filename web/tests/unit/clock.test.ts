@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { estimateOffsetAfterJump } from '../../src/shared/clock';
+import { estimateOffsetAfterJump } from '../../src/tallying/common/clock';
 
 it.each([
   ['a fast clock that is corrected', -7200, -7200, 0],

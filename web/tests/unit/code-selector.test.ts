@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CodeSet } from '../../src/camera/zxing-options';
-import { CodeSelector } from '../../src/reader/code-selector';
+import type { CodeSet } from '../../src/shared/camera/zxing-options';
+import { CodeSelector } from '../../src/tallying/scanner/input/code-selector';
 
 let selector: CodeSelector;
 let nowMs: number;

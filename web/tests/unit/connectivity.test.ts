@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ConnectivityTracker, type Connectivity } from '../../src/reader/connectivity-tracker';
-import { SyncLoop } from '../../src/reader/sync-loop';
-import { fetchCertificates, silenceMs } from '../../src/shared/reader-api';
-import { getBackoffMs, type SyncResult } from '../../src/shared/sync';
+import { ConnectivityTracker, type Connectivity } from '../../src/tallying/scanner/session/connectivity-tracker';
+import { SyncLoop } from '../../src/tallying/sync/sync-loop';
+import { fetchCertificates, silenceMs } from '../../src/tallying/api/reader-api';
+import { getBackoffMs, type SyncResult } from '../../src/tallying/sync/sync';
 
 describe('backoffMs', () => {
   it('grows, is capped, and differs between phones', () => {

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { openDatabase, type ActorsDb } from '../../src/shared/database';
-import { Snapshot } from '../../src/shared/snapshot/snapshot';
-import { syncCertificates, syncReader } from '../../src/shared/sync';
-import { rememberCertificate } from '../../src/shared/tally/certificates';
-import { getLastFullSync, isIncomplete, loadCursor, updateCursor } from '../../src/shared/tally/cursors';
-import { applyPush } from '../../src/shared/tally/scan-log';
+import { openDatabase, type ActorsDb } from '../../src/tallying/storage/database';
+import { Snapshot } from '../../src/tallying/snapshot/snapshot';
+import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
+import { rememberCertificate } from '../../src/tallying/storage/certificates';
+import { getLastFullSync, isIncomplete, loadCursor, updateCursor } from '../../src/tallying/storage/cursors';
+import { applyPush } from '../../src/tallying/sync/scan-log';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';

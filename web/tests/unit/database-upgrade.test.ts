@@ -2,11 +2,11 @@ import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { dumpDatabases, type DatabaseDump } from '../../fixtures/phone/browser-storage';
 import { computePhoneChecksums } from '../../fixtures/step-checksums';
-import { listSavedScanners } from '../../src/home/scanners';
+import { listSavedScanners } from '../../src/site/home/scanners';
 import { databaseVersion } from '../../src/migrations/chain';
-import { Ledger } from '../../src/peers/ledger';
-import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { ScanEvaluator } from '../../src/reader/scan-evaluator';
+import { Ledger } from '../../src/tallying/peers/ledger';
+import { AttendeeSearch } from '../../src/tallying/scanner/desk/attendee-search';
+import { ScanEvaluator } from '../../src/tallying/scanner/evaluation/scan-evaluator';
 import {
   closeDatabase,
   databaseName,
@@ -16,14 +16,14 @@ import {
   type ActorsDb,
   type StoredReader,
   type TallyRecord,
-} from '../../src/shared/database';
-import { toUploadedEvent } from '../../src/shared/reader-api';
-import { syncReader } from '../../src/shared/sync';
-import { loadOccupancy } from '../../src/shared/tally/counters';
-import { countPending, listPending } from '../../src/shared/tally/outbox';
-import { withIndexKeys } from '../../src/shared/tally/records';
-import { loadReviewItems } from '../../src/shared/tally/review-items';
-import { loadIdentity } from '../../src/terminal/terminal-identity';
+} from '../../src/tallying/storage/database';
+import { toUploadedEvent } from '../../src/tallying/api/reader-api';
+import { syncReader } from '../../src/tallying/sync/sync';
+import { loadOccupancy } from '../../src/tallying/storage/counters';
+import { countPending, listPending } from '../../src/tallying/sync/outbox';
+import { withIndexKeys } from '../../src/tallying/scans/records';
+import { loadReviewItems } from '../../src/tallying/scans/review-items';
+import { loadIdentity } from '../../src/printing/terminal/terminal-identity';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { getScannerDump, readPhoneFixture, releases, restoreDump } from '../kit/phone-fixtures';

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/shared/database';
-import { loadCursor, updateCursor } from '../../src/shared/tally/cursors';
-import { refusalRetentionSeconds } from '../../src/shared/tally/records';
-import { deleteOldData } from '../../src/shared/tally/retention';
+import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/tallying/storage/database';
+import { loadCursor, updateCursor } from '../../src/tallying/storage/cursors';
+import { refusalRetentionSeconds } from '../../src/tallying/scans/records';
+import { deleteOldData } from '../../src/tallying/storage/retention';
 import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';
 
 const now = 100_000_000;

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { getDateFormat } from '../../src/i18n';
-import { getDateFormatIn } from '../../src/i18n/formats';
+import { getDateFormat } from '../../src/shared/i18n';
+import { getDateFormatIn } from '../../src/shared/i18n/formats';
 
 afterEach(() => vi.unstubAllGlobals());
 

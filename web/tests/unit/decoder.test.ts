@@ -3,8 +3,8 @@ import { createRequire } from 'node:module';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { prepareZXingModule as prepareReader, readBarcodes } from 'zxing-wasm/reader';
 import { prepareZXingModule as prepareWriter, writeBarcode, type WriterOptions } from 'zxing-wasm/writer';
-import { createDecoder } from '../../src/camera/decoder';
-import { getReaderOptions, type CodeSet } from '../../src/camera/zxing-options';
+import { createDecoder } from '../../src/shared/camera/decoder';
+import { getReaderOptions, type CodeSet } from '../../src/shared/camera/zxing-options';
 
 type Format = NonNullable<WriterOptions['format']>;
 

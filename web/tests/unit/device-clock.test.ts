@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { DeviceClock } from '../../src/reader/device-clock';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { estimateApiTime, getClockOrigin } from '../../src/shared/clock';
-import type { StoredReader } from '../../src/shared/database';
-import { fetchReaderConfiguration } from '../../src/shared/reader-api';
-import { createRecord } from '../../src/shared/tally/records';
-import { localData } from '../../src/ui/site-data';
+import { DeviceClock } from '../../src/tallying/scanner/session/device-clock';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { getClockOrigin } from '../../src/shared/browser/clock-jumps';
+import { estimateApiTime } from '../../src/tallying/common/clock';
+import type { StoredReader } from '../../src/tallying/storage/database';
+import { fetchReaderConfiguration } from '../../src/tallying/api/reader-api';
+import { createRecord } from '../../src/tallying/scans/records';
+import { localData } from '../../src/shared/browser/site-data';
 import { north, scanOf, storedReader } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 

@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import type { NotificationClient } from '../../src/notifications/api';
-import { DevicesView } from '../../src/notifications/devices-view';
+import type { NotificationClient } from '../../src/notifications/inbox/api';
+import { DevicesView } from '../../src/notifications/inbox/devices-view';
 
 const { element, noDevices } = vi.hoisted(() => ({
   element: { dataset: {}, addEventListener() {}, replaceChildren() {}, setAttribute() {} },
   noDevices: { hidden: false },
 }));
 
-vi.mock('../../src/ui/dom', () => ({
+vi.mock('../../src/shared/ui/dom', () => ({
   byId: (id: string) => (id === 'no-devices' ? noDevices : element),
   create: () => element,
 }));

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { L } from '../../src/i18n';
-import { parseBirthDateOrCode, parsePermitNumber } from '../../src/permit/input';
-import { normaliseTerminalCode } from '../../src/print/print-dialog';
-import { parseShortCode } from '../../src/shared/certificate';
+import { L } from '../../src/shared/i18n';
+import { parseBirthDateOrCode, parsePermitNumber } from '../../src/permits/input';
+import { normaliseTerminalCode } from '../../src/printing/print-page/claim/print-dialog';
+import { parseShortCode } from '../../src/tallying/certificates/certificate';
 import { useLanguage } from '../kit/language';
 
 describe('placeholders', () => {
@@ -36,7 +36,7 @@ describe('typed codes', () => {
 describe('public style sheets', () => {
   const root = join(import.meta.dirname, '../../src');
   const sheets = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => file.endsWith('.css') && !file.startsWith('console'),
+    (file) => file.endsWith('.css') && !file.startsWith(join('platform', 'console')),
   );
 
   it.each(sheets)('%s has only logical properties', (sheet) => {

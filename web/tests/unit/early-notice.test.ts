@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { EarlyNotice } from '../../src/reader/early-notice';
+import { EarlyNotice } from '../../src/tallying/scanner/status/early-notice';
 
 const shown = vi.hoisted(() => new Set<string>());
 
-vi.mock('../../src/reader/notices', () => ({
+vi.mock('../../src/tallying/scanner/ui/notices', () => ({
   notices: { hide: (id: string) => shown.delete(id) },
   showDismissibleNotice: (id: string) => shown.add(id),
 }));

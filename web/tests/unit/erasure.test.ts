@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { Synchroniser } from '../../src/reader/synchroniser';
-import type { StoredReader } from '../../src/shared/database';
-import { parseCertificateState } from '../../src/shared/reader-api';
-import { downloadSnapshot, needsSnapshot } from '../../src/shared/snapshot/download';
-import { loadSnapshot, markSnapshotOutdated } from '../../src/shared/snapshot/storage';
-import { applyCertificates, findCertificateByBarcode } from '../../src/shared/tally/certificates';
-import { loadCursor } from '../../src/shared/tally/cursors';
-import { removeObsoleteNames, saveConfigurationReply } from '../../src/shared/tally/erasure';
-import { findLinkEnd } from '../../src/shared/tally/link-end';
-import { countPending } from '../../src/shared/tally/outbox';
-import { recordWalkIn } from '../../src/shared/tally/walk-ins';
+import { AttendeeSearch } from '../../src/tallying/scanner/desk/attendee-search';
+import { Synchroniser } from '../../src/tallying/sync/synchroniser';
+import type { StoredReader } from '../../src/tallying/storage/database';
+import { parseCertificateState } from '../../src/tallying/api/reader-api';
+import { downloadSnapshot, needsSnapshot } from '../../src/tallying/snapshot/download';
+import { loadSnapshot, markSnapshotOutdated } from '../../src/tallying/snapshot/storage';
+import { applyCertificates, findCertificateByBarcode } from '../../src/tallying/storage/certificates';
+import { loadCursor } from '../../src/tallying/storage/cursors';
+import { removeObsoleteNames, saveConfigurationReply } from '../../src/tallying/storage/erasure';
+import { findLinkEnd } from '../../src/tallying/storage/link-end';
+import { countPending } from '../../src/tallying/sync/outbox';
+import { recordWalkIn } from '../../src/tallying/scans/walk-ins';
 import { record, scanOf, south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import { KioskModeLock } from '../../src/reader/kiosk-mode-lock';
-import { formatOccupancy } from '../../src/reader/occupancy-view';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { openDatabase } from '../../src/shared/database';
-import { parseCounters } from '../../src/shared/reader-api';
-import { listOtherReaders } from '../../src/shared/tally/other-readers';
-import { loadOccupancy, saveCounters } from '../../src/shared/tally/counters';
-import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
+import { KioskModeLock } from '../../src/tallying/scanner/device/kiosk-mode-lock';
+import { formatOccupancy } from '../../src/tallying/scanner/status/occupancy-view';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { openDatabase } from '../../src/tallying/storage/database';
+import { parseCounters } from '../../src/tallying/api/reader-api';
+import { listOtherReaders } from '../../src/tallying/storage/other-readers';
+import { loadOccupancy, saveCounters } from '../../src/tallying/storage/counters';
+import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
 import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';
 
 describe('the occupancy of a zone while offline', () => {

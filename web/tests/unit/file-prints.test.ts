@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { canReport, FilePrints } from '../../src/print/file-prints';
-import type { PrintContext } from '../../src/print/file-upload';
-import { describePrint } from '../../src/print/job-status';
-import type { FilePrint } from '../../src/print/print-api';
-import type { PrintJob } from '../../src/printing/jobs';
+import { canReport, FilePrints } from '../../src/printing/print-page/files/file-prints';
+import type { PrintContext } from '../../src/printing/print-page/files/file-upload';
+import { describePrint } from '../../src/printing/print-page/files/job-status';
+import type { FilePrint } from '../../src/printing/print-page/api/print-api';
+import type { PrintJob } from '../../src/printing/common/jobs';
 
 const print: FilePrint = {
   id: 'a',

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ScanEvaluator } from '../../src/reader/scan-evaluator';
-import type { ScanAttempt } from '../../src/reader/scan-result';
-import { fold, getVisit } from '../../src/shared/admission/fold';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { syncReader } from '../../src/shared/sync';
-import { questionLifetimeSeconds } from '../../src/shared/tally/questions';
-import { localData } from '../../src/ui/site-data';
+import { ScanEvaluator } from '../../src/tallying/scanner/evaluation/scan-evaluator';
+import type { ScanAttempt } from '../../src/tallying/scanner/evaluation/scan-result';
+import { fold, getVisit } from '../../src/tallying/admission/fold';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { syncReader } from '../../src/tallying/sync/sync';
+import { questionLifetimeSeconds } from '../../src/tallying/scans/questions';
+import { localData } from '../../src/shared/browser/site-data';
 import { toAdmissionEvent } from '../kit/door';
 import { north, scanOf } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';

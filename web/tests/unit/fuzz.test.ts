@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { decodeCbor } from '../../src/shared/cbor';
-import { decodeBase45, decodeClaims, parseCoseSign1 } from '../../src/shared/certificate';
+import { decodeCbor } from '../../src/tallying/certificates/cbor';
+import { decodeBase45, decodeClaims, parseCoseSign1 } from '../../src/tallying/certificates/certificate';
 import { encodeClaims, Issuer } from '../kit/issuer';
 
 const inputs = 10_000;

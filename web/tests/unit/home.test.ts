@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseMeetingLink, parseScannerLink } from '../../src/home/links';
+import { parseMeetingLink, parseScannerLink } from '../../src/site/home/links';
 
 const origin = 'https://town.example';
 const uuid = '0198c0de-0000-7000-8000-000000000000';

@@ -7,7 +7,7 @@ import { cborEncode, RegisteredCwtHeaderClaimKey, Sign1, SignatureAlgorithm } fr
 import { decode as decodeBase45, encode as encodeBase45 } from 'base45';
 import QRCode from 'qrcode';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { CertificateVerifier, type SigningKey } from '../../src/shared/certificate';
+import { CertificateVerifier, type SigningKey } from '../../src/tallying/certificates/certificate';
 import { verify } from '../independent/verify.mjs';
 import { Issuer } from '../kit/issuer';
 

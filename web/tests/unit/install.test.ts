@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { InstallationOffer } from '../../src/reader/installation';
-import type { Notice, NoticeId } from '../../src/reader/notices';
+import { InstallationOffer } from '../../src/tallying/scanner/device/installation';
+import type { Notice, NoticeId } from '../../src/tallying/scanner/ui/notices';
 
 let browser: EventTarget;
 let memory: Map<string, string>;

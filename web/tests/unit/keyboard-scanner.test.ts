@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { CodeDeduplicator } from '../../src/camera/code-deduplicator';
-import { KeyboardScanDetector, listenToKeyboardScanner } from '../../src/reader/keyboard-scanner';
+import { CodeDeduplicator } from '../../src/shared/camera/code-deduplicator';
+import { KeyboardScanDetector, listenToKeyboardScanner } from '../../src/tallying/scanner/input/keyboard-scanner';
 import { FakeElement } from '../kit/fake-page';
 import { Issuer } from '../kit/issuer';
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { setLanguage, setUpLanguage } from '../../src/i18n/page';
-import { getPreferredLanguages } from '../../src/i18n/preference';
-import { CatalogRecovery } from '../../src/terminal/catalog-recovery';
-import { sessionData } from '../../src/ui/site-data';
+import { setLanguage, setUpLanguage } from '../../src/shared/i18n/page';
+import { getPreferredLanguages } from '../../src/shared/i18n/preference';
+import { CatalogRecovery } from '../../src/printing/terminal/catalog-recovery';
+import { sessionData } from '../../src/shared/browser/site-data';
 
 function createStorage() {
   const values = new Map<string, string>();

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ReaderSession } from '../../src/reader/reader-session';
-import { openDatabase, type ActorsDb } from '../../src/shared/database';
-import { countPending } from '../../src/shared/tally/outbox';
+import { ReaderSession } from '../../src/tallying/scanner/session/reader-session';
+import { openDatabase, type ActorsDb } from '../../src/tallying/storage/database';
+import { countPending } from '../../src/tallying/sync/outbox';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, record, storedReader } from '../kit/readers';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { trackVisit } from '../../src/meeting/visit';
+import { trackVisit } from '../../src/meetings/visit';
 
 function openPage(hidden: boolean) {
   const page = new EventTarget();

@@ -6,8 +6,8 @@ import {
   buildJoinUrl,
   getLobbyState,
   type Lobby,
-} from '../../src/meeting/lobby';
-import { describeOpening, formatMeetingTime } from '../../src/meeting/texts';
+} from '../../src/meetings/lobby';
+import { describeOpening, formatMeetingTime } from '../../src/meetings/texts';
 import { useLanguage } from '../kit/language';
 
 const start = new Date(2026, 10, 23, 10, 0, 0);

@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { GossipTransport } from '../../src/peers/gossip';
-import type { Ledger } from '../../src/peers/ledger';
-import { Mesh } from '../../src/peers/mesh';
+import type { GossipTransport } from '../../src/tallying/peers/gossip';
+import type { Ledger } from '../../src/tallying/peers/ledger';
+import { Mesh } from '../../src/tallying/peers/mesh';
 
 const transports = vi.hoisted((): GossipTransport[] => []);
 
-vi.mock('../../src/peers/link-code', () => ({
+vi.mock('../../src/tallying/peers/link-code', () => ({
   parseLinkCode: (text: string) => text,
   formatLinkCode: () => 'own',
 }));
-vi.mock('../../src/peers/connection', () => {
+vi.mock('../../src/tallying/peers/connection', () => {
   const create = () =>
     Promise.resolve({ channel: {}, ownCode: {}, peerCode: {}, isConnected: true, close: vi.fn() });
   return { Connection: { createListening: create, createWithoutListening: create } };
 });
-vi.mock('../../src/peers/gossip', () => {
+vi.mock('../../src/tallying/peers/gossip', () => {
   const peerLog = { pass: { phone: 'b' } };
   return {
     Gossip: class {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { hasVisibleCharacter, splitNameIntoWords } from '../../src/shared/names';
+import { hasVisibleCharacter, splitNameIntoWords } from '../../src/tallying/certificates/names';
 
 const namesFile = new URL('../../../tests/names.json', import.meta.url);
 const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { getAdvice } from '../../src/news/advice';
+import { getAdvice } from '../../src/notifications/news/advice';
 
 afterEach(() => {
   vi.unstubAllGlobals();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mergeTopicIds } from '../../src/news/subscription';
+import { mergeTopicIds } from '../../src/notifications/news/subscription';
 
 it('keeps a topic that another tab has added', () => {
   expect(mergeTopicIds(['roads'], ['roads', 'pool'], ['roads', 'school'])).toEqual([

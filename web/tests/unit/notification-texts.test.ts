@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { describeSubscriptionError } from '../../src/notifications/texts';
-import { ApiError, requestOrThrow } from '../../src/ui/http';
+import { describeSubscriptionError } from '../../src/notifications/common/texts';
+import { ApiError, requestOrThrow } from '../../src/shared/network/http';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => useLanguage('en'));

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { getApiTime, request } from '../../src/ui/http';
-import { OutageNotice } from '../../src/ui/outage-notice';
+import { getApiTime, request } from '../../src/shared/network/http';
+import { OutageNotice } from '../../src/shared/network/outage-notice';
 
 const start = new Date(2026, 10, 23, 10, 42);
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { closeDatabase, openDatabase, type ActorsDb } from '../../src/shared/database';
-import { sendQuestion, syncReader } from '../../src/shared/sync';
-import { updateCursor } from '../../src/shared/tally/cursors';
-import { countPending, listPending } from '../../src/shared/tally/outbox';
-import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
+import { closeDatabase, openDatabase, type ActorsDb } from '../../src/tallying/storage/database';
+import { sendQuestion, syncReader } from '../../src/tallying/sync/sync';
+import { updateCursor } from '../../src/tallying/storage/cursors';
+import { countPending, listPending } from '../../src/tallying/sync/outbox';
+import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';

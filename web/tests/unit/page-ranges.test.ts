@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { canonicalisePageRanges, parsePageRanges } from '../../src/printing/page-ranges';
-import { expandPageRange } from '../../src/printing/pages';
+import { canonicalisePageRanges, parsePageRanges } from '../../src/printing/common/page-ranges';
+import { expandPageRange } from '../../src/printing/common/pages';
 
 interface Cases {
   readonly maxTextLength: number;

@@ -8,19 +8,19 @@ import {
   decidePairingAction,
   parseLinkCode,
   type LinkCode,
-} from '../../src/peers/link-code';
-import type { Gossip } from '../../src/peers/gossip';
-import { listDoors } from '../../src/peers/doors';
-import { hasScansToRelay, relayScans } from '../../src/shared/relay';
-import { listReviewItems } from '../../src/shared/review';
-import { runWithPriority } from '../../src/shared/scan-priority';
-import { syncReader } from '../../src/shared/sync';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { loadOccupancy } from '../../src/shared/tally/counters';
-import { listPending } from '../../src/shared/tally/outbox';
-import { applyPush } from '../../src/shared/tally/scan-log';
-import { recordLocalScan, recordRefusal, recordUndo } from '../../src/shared/tally/scans';
-import { overridableRefusals } from '../../src/shared/admission/answers';
+} from '../../src/tallying/peers/link-code';
+import type { Gossip } from '../../src/tallying/peers/gossip';
+import { listDoors } from '../../src/tallying/peers/doors';
+import { hasScansToRelay, relayScans } from '../../src/tallying/peers/relay';
+import { listReviewItems } from '../../src/tallying/scans/review';
+import { runWithPriority } from '../../src/tallying/common/scan-priority';
+import { syncReader } from '../../src/tallying/sync/sync';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { loadOccupancy } from '../../src/tallying/storage/counters';
+import { listPending } from '../../src/tallying/sync/outbox';
+import { applyPush } from '../../src/tallying/sync/scan-log';
+import { recordLocalScan, recordRefusal, recordUndo } from '../../src/tallying/scans/scans';
+import { overridableRefusals } from '../../src/tallying/admission/answers';
 import { scanOf } from '../kit/readers';
 import { PassOffice, passSeconds, TestPhone, until } from '../kit/phones';
 import { addQuestion, loadPreview } from '../kit/scans';

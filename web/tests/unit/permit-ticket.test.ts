@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { listLabelledFields } from '../../src/reader/permit-ticket';
-import { explainRefusal } from '../../src/reader/refusal-texts';
-import type { ScanResult } from '../../src/reader/scan-result';
-import { getTitle } from '../../src/reader/scan-result-view';
-import { defaultRules } from '../../src/shared/admission/rules';
+import { listLabelledFields } from '../../src/tallying/scanner/result/permit-ticket';
+import { explainRefusal } from '../../src/tallying/scanner/result/refusal-texts';
+import type { ScanResult } from '../../src/tallying/scanner/evaluation/scan-result';
+import { getTitle } from '../../src/tallying/scanner/result/scan-result-view';
+import { defaultRules } from '../../src/tallying/admission/rules';
 
 const data = { Autorisation: '500002', Prénom: '*d*', Nom: '*o******', Naissance: '10/12/1990' };
 

@@ -6,9 +6,9 @@ import {
   parsePermitNumber,
   parseSharedLink,
   formatInputDate,
-} from '../../src/permit/input';
-import { checkPermit, type Permit } from '../../src/permit/permit-check';
-import { describeCheckResult, formatSiret } from '../../src/permit/result-texts';
+} from '../../src/permits/input';
+import { checkPermit, type Permit } from '../../src/permits/permit-check';
+import { describeCheckResult, formatSiret } from '../../src/permits/result-texts';
 import { useLanguage } from '../kit/language';
 
 const today = new Date('2026-12-17T15:00:00Z');

@@ -1,17 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { PrintConfiguration, PrintJob } from '../../src/printing/jobs';
-import type { OptionsChange } from '../../src/print/file-options';
-import type { Allowance, FileOwner, PrintApi, PrintFile } from '../../src/print/print-api';
+import type { PrintConfiguration, PrintJob } from '../../src/printing/common/jobs';
+import type { OptionsChange } from '../../src/printing/print-page/files/file-options';
+import type { Allowance, FileOwner, PrintApi, PrintFile } from '../../src/printing/print-page/api/print-api';
 import {
   removeSavedFile,
   loadSavedFiles,
   addSavedFile,
   saveOwner,
   loadOwner,
-} from '../../src/print/device-storage';
-import { FileUpload, type PrintContext } from '../../src/print/file-upload';
-import type { ApiResult } from '../../src/ui/http';
-import { clearTabValues, saveVisitorValue } from '../../src/ui/visitor-storage';
+} from '../../src/printing/print-page/storage/device-storage';
+import { FileUpload, type PrintContext } from '../../src/printing/print-page/files/file-upload';
+import type { ApiResult } from '../../src/shared/network/http';
+import { clearTabValues, saveVisitorValue } from '../../src/shared/visit/visitor-storage';
 import { FakeStorage } from '../kit/fake-storage';
 
 const now = Date.parse('2026-11-23T03:00:00Z');

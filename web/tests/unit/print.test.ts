@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { PrintJob } from '../../src/printing/jobs';
-import { describeJob } from '../../src/print/job-status';
-import { isFileAlreadyUploaded } from '../../src/print/print-api';
-import { describeProblem } from '../../src/print/problem-messages';
-import { toProblem, type PrintOperation } from '../../src/print/problems';
-import { formatPageRanges, togglePage } from '../../src/print/preview';
-import { parseQrTokenFromHash, normaliseTerminalCode } from '../../src/print/print-dialog';
-import { getPollIntervalMs } from '../../src/print/file-upload';
+import type { PrintJob } from '../../src/printing/common/jobs';
+import { describeJob } from '../../src/printing/print-page/files/job-status';
+import { isFileAlreadyUploaded } from '../../src/printing/print-page/api/print-api';
+import { describeProblem } from '../../src/printing/print-page/api/problem-messages';
+import { toProblem, type PrintOperation } from '../../src/printing/print-page/api/problems';
+import { formatPageRanges, togglePage } from '../../src/printing/print-page/files/preview';
+import { parseQrTokenFromHash, normaliseTerminalCode } from '../../src/printing/print-page/claim/print-dialog';
+import { getPollIntervalMs } from '../../src/printing/print-page/files/file-upload';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => useLanguage('en'));

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { getReplacementOptions, parsePushPayload, type PushPayload } from '../../src/shared/push';
-import { createOrderedDisplay } from '../../src/shared/push-order';
+import { getReplacementOptions, parsePushPayload, type PushPayload } from '../../src/notifications/push/push';
+import { createOrderedDisplay } from '../../src/notifications/push/push-order';
 
 const stored = new Map<string, string>();
 /** The displayed notifications by tag, with the one that alerted last at the end. */

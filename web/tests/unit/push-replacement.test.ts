@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getReplacementOptions, parsePushPayload } from '../../src/shared/push';
+import { getReplacementOptions, parsePushPayload } from '../../src/notifications/push/push';
 
 test.each([
   ['{"id":"m1","tag":"m1"}', 'm1', false],

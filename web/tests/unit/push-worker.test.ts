@@ -1,12 +1,12 @@
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { saveDeviceRegistration } from '../../src/shared/push';
+import { saveDeviceRegistration } from '../../src/notifications/push/push';
 
 vi.mock('virtual:catalogs/notifications', () => ({ default: {} }));
 
 // A static import would check the worker's code against the types of a page.
 const { listenToPushMessages } = await vi.importActual<{ listenToPushMessages: () => void }>(
-  '../../src/sw/push',
+  '../../src/notifications/service-worker/push',
 );
 
 type Listener = (event: unknown) => void;

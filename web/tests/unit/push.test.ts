@@ -9,11 +9,11 @@ import {
   parsePushPayload,
   addToOutbox,
   reportNotificationStatus,
-} from '../../src/shared/push';
+} from '../../src/notifications/push/push';
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getTestOutcome } from '../../src/notifications/devices-view';
-import { listSenders } from '../../src/notifications/preferences-view';
+import { getTestOutcome } from '../../src/notifications/inbox/devices-view';
+import { listSenders } from '../../src/notifications/inbox/preferences-view';
 
 describe('a push payload', () => {
   it('is parsed without its optional fields', () => {

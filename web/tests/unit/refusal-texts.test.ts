@@ -6,8 +6,8 @@ import {
   getTypeName,
   getZoneName,
   isReplacedByTicketType,
-} from '../../src/reader/refusal-texts';
-import { parseRules } from '../../src/shared/admission/parsing';
+} from '../../src/tallying/scanner/result/refusal-texts';
+import { parseRules } from '../../src/tallying/admission/parsing';
 import { useLanguage } from '../kit/language';
 
 /** Returns a time in June 2026 in Tokyo, where the date differs from UTC in the morning. */

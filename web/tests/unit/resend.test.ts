@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Synchroniser } from '../../src/reader/synchroniser';
-import { syncReader } from '../../src/shared/sync';
-import { findCertificate } from '../../src/shared/tally/certificates';
-import { loadSnapshot } from '../../src/shared/snapshot/storage';
-import { loadEpochState } from '../../src/shared/tally/epoch';
+import { Synchroniser } from '../../src/tallying/sync/synchroniser';
+import { syncReader } from '../../src/tallying/sync/sync';
+import { findCertificate } from '../../src/tallying/storage/certificates';
+import { loadSnapshot } from '../../src/tallying/snapshot/storage';
+import { loadEpochState } from '../../src/tallying/sync/epoch';
 import { record, scanOf } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 

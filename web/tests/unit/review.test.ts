@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { getDefaultTerms } from '../../src/shared/admission/terms';
-import type { TallyRecord } from '../../src/shared/database';
-import { listReviewItems } from '../../src/shared/review';
+import { getDefaultTerms } from '../../src/tallying/admission/terms';
+import type { TallyRecord } from '../../src/tallying/storage/database';
+import { listReviewItems } from '../../src/tallying/scans/review';
 import { north, record, south, storedReader } from '../kit/readers';
 
 const reader = storedReader(north, 'Nord');

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { ScanResult } from '../../src/reader/scan-result';
-import { getTitle } from '../../src/reader/scan-result-view';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { defaultRules } from '../../src/shared/admission/rules';
+import type { ScanResult } from '../../src/tallying/scanner/evaluation/scan-result';
+import { getTitle } from '../../src/tallying/scanner/result/scan-result-view';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { defaultRules } from '../../src/tallying/admission/rules';
 
 it.each([
   [{ tone: 'unchecked', reason: 'offline-code' }, 'Cannot be checked offline'],

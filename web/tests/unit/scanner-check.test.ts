@@ -6,9 +6,9 @@ import {
   checkScreen,
   checkStorage,
   storeForOfflineUse,
-} from '../../src/scanner-check/checks';
-import { outcomes, summarise, type CheckStatus } from '../../src/scanner-check/outcomes';
-import { CheckResults } from '../../src/scanner-check/results';
+} from '../../src/tallying/scanner-check/checks';
+import { outcomes, summarise, type CheckStatus } from '../../src/tallying/scanner-check/outcomes';
+import { CheckResults } from '../../src/tallying/scanner-check/results';
 
 afterEach(() => vi.unstubAllGlobals());
 

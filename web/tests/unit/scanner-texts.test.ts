@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { describeApiError } from '../../src/reader/error-messages';
-import { formatAgo, formatTime } from '../../src/reader/time-format';
+import { describeApiError } from '../../src/tallying/scanner/ui/error-messages';
+import { formatAgo, formatTime } from '../../src/tallying/scanner/ui/time-format';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => {

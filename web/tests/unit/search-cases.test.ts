@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
-import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { downloadSnapshot } from '../../src/shared/snapshot/download';
+import { AttendeeSearch } from '../../src/tallying/scanner/desk/attendee-search';
+import { downloadSnapshot } from '../../src/tallying/snapshot/download';
 import { createScanner } from '../kit/scanner';
 
 interface Case {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { formatDetail } from '../../src/reader/attendee-row';
+import { formatDetail } from '../../src/tallying/scanner/desk/attendee-row';
 import {
   describeOnlineOnlySearch,
   describeSearchLimit,
   isLabelledNumber,
   needsOnlineSearch,
-} from '../../src/reader/search-coverage';
+} from '../../src/tallying/scanner/desk/search-coverage';
 
 const newScanner = {
   text: 'durand',

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { fetchAndStoreReader } from '../../src/reader/reader-session';
-import { describeFullSession, describeNextVisit, explainRefusal } from '../../src/reader/refusal-texts';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { findCurrentSession } from '../../src/shared/admission/rules';
-import { downloadSnapshot, needsSnapshot } from '../../src/shared/snapshot/download';
-import { syncCertificates, syncReader } from '../../src/shared/sync';
-import { loadCursor, updateCursor } from '../../src/shared/tally/cursors';
-import { deletePastSessions } from '../../src/shared/tally/retention';
-import { recordWalkIn, uploadWalkIns } from '../../src/shared/tally/walk-ins';
+import { fetchAndStoreReader } from '../../src/tallying/scanner/session/reader-session';
+import { describeFullSession, describeNextVisit, explainRefusal } from '../../src/tallying/scanner/result/refusal-texts';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { findCurrentSession } from '../../src/tallying/admission/rules';
+import { downloadSnapshot, needsSnapshot } from '../../src/tallying/snapshot/download';
+import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
+import { loadCursor, updateCursor } from '../../src/tallying/storage/cursors';
+import { deletePastSessions } from '../../src/tallying/storage/retention';
+import { recordWalkIn, uploadWalkIns } from '../../src/tallying/scans/walk-ins';
 import { south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { hashBarcode } from '../../src/shared/barcode-hash';
-import { normaliseSearchKeys, splitNameIntoWords } from '../../src/shared/names';
-import { getPageNumber } from '../../src/shared/snapshot/format';
+import { hashBarcode } from '../../src/tallying/certificates/barcode-hash';
+import { normaliseSearchKeys, splitNameIntoWords } from '../../src/tallying/certificates/names';
+import { getPageNumber } from '../../src/tallying/snapshot/format';
 
 interface Cases {
   readonly lookupKey: string;

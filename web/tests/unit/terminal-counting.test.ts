@@ -1,22 +1,22 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { BatchPrinter, type PrintTarget } from '../../src/terminal/batch-printer';
-import { CupsPrinter } from '../../src/terminal/cups-printer';
-import { downloadFile } from '../../src/terminal/download';
-import { JobJournal } from '../../src/terminal/job-journal';
-import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
-import { Launcher, type LauncherStatus } from '../../src/terminal/launcher';
-import { PrintFailure, printJob, type FilePrinter } from '../../src/terminal/print-job';
-import { PrintedJobs } from '../../src/terminal/printed-jobs';
-import { describeStatus } from '../../src/terminal/status-messages';
-import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
-import { localData } from '../../src/ui/site-data';
+import { BatchPrinter, type PrintTarget } from '../../src/printing/terminal/printers/batch-printer';
+import { CupsPrinter } from '../../src/printing/terminal/printers/cups-printer';
+import { downloadFile } from '../../src/printing/terminal/jobs/download';
+import { JobJournal } from '../../src/printing/terminal/jobs/job-journal';
+import { JobQueue, type QueueHandlers } from '../../src/printing/terminal/jobs/job-queue';
+import { Launcher, type LauncherStatus } from '../../src/printing/terminal/printers/launcher';
+import { PrintFailure, printJob, type FilePrinter } from '../../src/printing/terminal/jobs/print-job';
+import { PrintedJobs } from '../../src/printing/terminal/jobs/printed-jobs';
+import { describeStatus } from '../../src/printing/terminal/views/status-messages';
+import type { KioskJob, ProgressReport } from '../../src/printing/terminal/terminal-hub';
+import { localData } from '../../src/shared/browser/site-data';
 
 const { onRender } = vi.hoisted(() => ({ onRender: vi.fn<(page: number) => void>() }));
 
 // A file's content is its number of pages.
-vi.mock('../../src/printing/pdf', () => ({
+vi.mock('../../src/printing/common/pdf', () => ({
   openPdf: (data: Uint8Array) => {
     const numPages = Number(new TextDecoder().decode(data));
     if (Number.isNaN(numPages)) throw new Error('Not a PDF.');
@@ -28,7 +28,7 @@ vi.mock('../../src/printing/pdf', () => ({
     return { canvas: { toBlob: (use: (blob: Blob) => void) => use(new Blob()) }, width: 595, height: 842 };
   },
 }));
-vi.mock('../../src/printing/annotations', () => ({ findAnnotatedPages: () => [] }));
+vi.mock('../../src/printing/common/annotations', () => ({ findAnnotatedPages: () => [] }));
 
 const never = () => new Promise<never>(() => {});
 

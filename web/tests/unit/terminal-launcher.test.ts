@@ -1,16 +1,16 @@
 import { describe, expect, it, vi } from 'vitest';
-import { CupsPrinter } from '../../src/terminal/cups-printer';
-import { Launcher, type LauncherRequest, type LauncherStatus } from '../../src/terminal/launcher';
+import { CupsPrinter } from '../../src/printing/terminal/printers/cups-printer';
+import { Launcher, type LauncherRequest, type LauncherStatus } from '../../src/printing/terminal/printers/launcher';
 
 // Every file has three pages, of which the second has a form. A PDF of pictures is the list of its pages.
-vi.mock('../../src/printing/pdf', () => {
+vi.mock('../../src/printing/common/pdf', () => {
   const page = { getViewport: () => ({ width: 595, height: 842 }) };
   return { openPdf: () => ({ numPages: 3, getPage: () => page, loadingTask: { destroy: () => {} } }) };
 });
-vi.mock('../../src/printing/annotations', () => ({
+vi.mock('../../src/printing/common/annotations', () => ({
   findAnnotatedPages: (_pdf: unknown, pages: number[]) => (pages.includes(2) ? [2] : []),
 }));
-vi.mock('../../src/terminal/picture-pdf', () => ({
+vi.mock('../../src/printing/terminal/printers/picture-pdf', () => ({
   renderAsPdf: (_pdf: unknown, pages: number[]) => new TextEncoder().encode(`pictures of ${pages.join()}`),
 }));
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { describeJob } from '../../src/print/job-status';
+import { describeJob } from '../../src/printing/print-page/files/job-status';
 import {
   describeAnnotationRisk,
   describeOptionLimits,
   getPrinterOptions,
   listPrinterWarnings,
   type TerminalPrinter,
-} from '../../src/print/terminal-printer';
-import { canAppearOnPaper } from '../../src/printing/annotations';
-import type { OfferedOptions, PrintJob } from '../../src/printing/jobs';
-import type { PrintOptions } from '../../src/printing/pages';
-import { turnBacks } from '../../src/terminal/batch-printer';
+} from '../../src/printing/print-page/claim/terminal-printer';
+import { canAppearOnPaper } from '../../src/printing/common/annotations';
+import type { OfferedOptions, PrintJob } from '../../src/printing/common/jobs';
+import type { PrintOptions } from '../../src/printing/common/pages';
+import { turnBacks } from '../../src/printing/terminal/printers/batch-printer';
 
 const mixed: OfferedOptions = { twoSided: 'some', colour: 'some', annotations: 'some' };
 const plain: PrintOptions = { pages: '', copies: 1, twoSided: false };

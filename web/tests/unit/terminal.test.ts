@@ -1,16 +1,16 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { KioskJob, ProgressReport } from '../../src/terminal/terminal-hub';
-import { parseIdentity, pairTerminal } from '../../src/terminal/terminal-identity';
-import { PinEntry } from '../../src/terminal/pin-entry';
-import { toBatches, layOutSheets, listPagesBySide } from '../../src/terminal/batch-printer';
-import { PrintFailure } from '../../src/terminal/print-job';
-import { findStopReason } from '../../src/terminal/stop-reasons';
-import type { JobJournal, JournalEntry } from '../../src/terminal/job-journal';
-import { JobQueue, type QueueHandlers } from '../../src/terminal/job-queue';
-import { PrintedJobs } from '../../src/terminal/printed-jobs';
-import { describeProgress } from '../../src/terminal/status-messages';
-import { groupCharactersInThrees } from '../../src/terminal/qr-view';
-import { buildQrPath } from '../../src/ui/qr-svg';
+import type { KioskJob, ProgressReport } from '../../src/printing/terminal/terminal-hub';
+import { parseIdentity, pairTerminal } from '../../src/printing/terminal/terminal-identity';
+import { PinEntry } from '../../src/printing/terminal/views/pin-entry';
+import { toBatches, layOutSheets, listPagesBySide } from '../../src/printing/terminal/printers/batch-printer';
+import { PrintFailure } from '../../src/printing/terminal/jobs/print-job';
+import { findStopReason } from '../../src/printing/terminal/printers/stop-reasons';
+import type { JobJournal, JournalEntry } from '../../src/printing/terminal/jobs/job-journal';
+import { JobQueue, type QueueHandlers } from '../../src/printing/terminal/jobs/job-queue';
+import { PrintedJobs } from '../../src/printing/terminal/jobs/printed-jobs';
+import { describeProgress } from '../../src/printing/terminal/views/status-messages';
+import { groupCharactersInThrees } from '../../src/printing/terminal/views/qr-view';
+import { buildQrPath } from '../../src/shared/ui/qr-svg';
 import { useLanguage } from '../kit/language';
 
 const job = (id: string): KioskJob => ({

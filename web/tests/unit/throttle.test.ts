@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { throttle } from '../../src/reader/throttle';
+import { throttle } from '../../src/tallying/scanner/session/throttle';
 
 afterEach(() => vi.useRealTimers());
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { holderKeys, readHolder } from '../../src/shared/ticket-holder';
+import { holderKeys, readHolder } from '../../src/tallying/certificates/ticket-holder';
 
 interface Table {
   readonly nameKeys: Record<string, string>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getTypeColour } from '../../src/reader/ticket-type-label';
-import { parseRules } from '../../src/shared/admission/parsing';
+import { getTypeColour } from '../../src/tallying/scanner/ui/ticket-type-label';
+import { parseRules } from '../../src/tallying/admission/parsing';
 
 it.each([
   ['vip', '#aa00ff'],

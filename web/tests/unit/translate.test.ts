@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { L, N, P } from '../../src/i18n';
-import { hashKey } from '../../src/i18n/catalog';
-import { chooseLanguage } from '../../src/i18n/negotiation';
-import { activateLanguage } from '../../src/i18n/translate';
+import { L, N, P } from '../../src/shared/i18n';
+import { hashKey } from '../../src/shared/i18n/catalog';
+import { chooseLanguage } from '../../src/shared/i18n/negotiation';
+import { activateLanguage } from '../../src/shared/i18n/translate';
 import { useLanguage } from '../kit/language';
 
 afterEach(() => useLanguage('en'));

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openDatabase, type TallyRecord } from '../../src/shared/database';
-import { applyPush } from '../../src/shared/tally/scan-log';
-import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
-import { exceedsUndoLimit } from '../../src/shared/tally/undo-limit';
+import { openDatabase, type TallyRecord } from '../../src/tallying/storage/database';
+import { applyPush } from '../../src/tallying/sync/scan-log';
+import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
+import { exceedsUndoLimit } from '../../src/tallying/scans/undo-limit';
 import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
 
 describe('the undo limit', () => {

@@ -31,10 +31,10 @@ async function load(tab = new FakeStorage()) {
   resume();
   vi.stubGlobal('addEventListener', events.addEventListener.bind(events));
   vi.spyOn(performance, 'now').mockReturnValue(0);
-  const { Visit } = await import('../../src/ui/visit');
+  const { Visit } = await import('../../src/shared/visit/visit');
   const page = {
-    ...(await import('../../src/ui/visitor-storage')),
-    ...(await import('../../src/print/device-storage')),
+    ...(await import('../../src/shared/visit/visitor-storage')),
+    ...(await import('../../src/printing/print-page/storage/device-storage')),
     ...(await import('../../src/migrations/saved-visitor')),
     tab,
     reload,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { parseRules } from '../../src/shared/admission/parsing';
-import { recordWalkIn } from '../../src/shared/tally/walk-ins';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { recordWalkIn } from '../../src/tallying/scans/walk-ins';
 import { createScanner, type Scanner } from '../kit/scanner';
 
 const at = (time: string) => Date.parse(`2027-${time}`) / 1000;

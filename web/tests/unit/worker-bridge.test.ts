@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { registerServiceWorker } from '../../src/ui/service-worker';
-import { skipWaitingMessage } from '../../src/shared/worker-bridge';
+import { registerServiceWorker } from '../../src/shared/browser/service-worker';
+import { skipWaitingMessage } from '../../src/shared/browser/service-worker-messages';
 
 class FakeWorker extends EventTarget {
   readonly told: unknown[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { chooseZone, restoreZone } from '../../src/reader/zone-choice';
+import { chooseZone, restoreZone } from '../../src/tallying/scanner/session/zone-choice';
 import { south, storedReader } from '../kit/readers';
 
 const reader = { ...storedReader(south, 'Bus'), zones: ['main', 'museum', 'park'] };

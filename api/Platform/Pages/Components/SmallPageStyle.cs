@@ -4,7 +4,7 @@ namespace Actors.Api.Pages;
 internal static class SmallPageStyle
 {
     /// <summary>
-    /// The rules of the style sheet. They follow web/src/ui/page.css, but are inline so that an error page needs no
+    /// The rules of the style sheet. They follow web/src/shared/styles/page.css, but are inline so that an error page needs no
     /// other request to be readable.
     /// </summary>
     private const string Rules = """

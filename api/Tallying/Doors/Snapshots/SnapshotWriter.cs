@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>
 /// Writes the body of one snapshot: the header, and then the tickets and the keys of each page. Every section ends with
-/// a form feed. <c>web/src/shared/snapshot/format.ts</c> reads it.
+/// a form feed. <c>web/src/tallying/snapshot/format.ts</c> reads it.
 /// </summary>
 internal sealed class SnapshotWriter : IDisposable
 {

@@ -2,7 +2,7 @@ namespace Actors.Tallying.Attendees;
 
 /// <summary>The SQL for a <see cref="RollFilter"/>. The query must alias <c>tally_attendee</c> as <c>a</c>.</summary>
 /// <remarks>
-/// Scanners have the same rule in <c>web/src/shared/admission/roll.ts</c>. Both run
+/// Scanners have the same rule in <c>web/src/tallying/admission/roll.ts</c>. Both run
 /// <c>tests/admission/roll-cases.json</c>.
 /// </remarks>
 internal sealed class RollSql

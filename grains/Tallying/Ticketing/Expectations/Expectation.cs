@@ -2,7 +2,7 @@ namespace Actors.Tallying.Ticketing;
 
 /// <summary>The one rule for the sessions at which a ticket's holder is expected.</summary>
 /// <remarks>
-/// <see cref="ExpectationSql"/> has the same rule for queries, and <c>web/src/shared/admission/roll.ts</c> for scanners.
+/// <see cref="ExpectationSql"/> has the same rule for queries, and <c>web/src/tallying/admission/roll.ts</c> for scanners.
 /// The rolls of both run <c>tests/admission/roll-cases.json</c>, and <c>AttendanceConformance</c> compares all views.
 /// </remarks>
 /// <param name="Type">The ID of the ticket type, or null.</param>

@@ -6,7 +6,7 @@ public static class PassRules
     /// <summary>An older extension still counts, but can no longer be undone or recognised as a repetition.</summary>
     private const int MaxExtensions = 100;
 
-    /// <summary>The scanner page has the same interval in <c>web/src/shared/tally/repeats.ts</c>.</summary>
+    /// <summary>The scanner page has the same interval in <c>web/src/tallying/scans/repeats.ts</c>.</summary>
     private static readonly TimeSpan s_repeatInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns whether the tickets of a type have a fixed number of entries in the main zone.</summary>

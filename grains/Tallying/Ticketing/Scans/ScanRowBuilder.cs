@@ -17,7 +17,7 @@ internal sealed class ScanRowBuilder(
 {
     /// <summary>
     /// An undo makes a certificate usable again, as an exit does. Entry-only readers therefore get only enough undos to
-    /// correct mistakes. The reader page applies the same limit in web/src/shared/tally/undo-limit.ts.
+    /// correct mistakes. The reader page applies the same limit in web/src/tallying/scans/undo-limit.ts.
     /// </summary>
     private const int MaxEntryReaderUndos = 2;
 

@@ -1,4 +1,0 @@
-/** The views that a scan does not need. They load as one file after the start, and the service worker stores it. */
-export { DoorsView } from './doors-view';
-export { ReviewList } from './review-list';
-export { RollView } from './roll/roll-view';

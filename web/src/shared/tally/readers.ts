@@ -1,4 +1,0 @@
-import type { StoredReader } from '../database';
-
-/** Returns whether `id` is the UUID or the public ID of the reader. */
-export const isOwn = (reader: StoredReader, id: string): boolean => id === reader.uuid || id === reader.id;
