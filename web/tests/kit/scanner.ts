@@ -1,4 +1,5 @@
-import { ScanEvaluator, type ReaderSessionView } from '../../src/tallying/scanner/evaluation/scan-evaluator';
+import type { ReaderSessionView } from '../../src/tallying/scanner/evaluation/reader-session-view';
+import { ScanEvaluator } from '../../src/tallying/scanner/evaluation/scan-evaluator';
 import type { SigningKey } from '../../src/tallying/certificates/certificate';
 import { openDatabase } from '../../src/tallying/storage/database';
 import { sendQuestion, syncCertificates } from '../../src/tallying/sync/sync';
@@ -23,16 +24,22 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
     isApiDown: false,
     clockState: 'measured',
     isStorageFull: false,
+    configuration: {
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: async () =>
       void (await syncCertificates(db, session.reader, { isForScan: true })),
+    },
+    tickets: {
     findByQrCode: () => Promise.resolve(null),
     findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
+    },
+    questions: {
     ask: async (question) => {
       if (session.isApiDown) return 'offline';
       const reply = await sendQuestion(db, session.reader, question, 60_000);
       return reply.kind === 'offline' ? 'offline' : 'asked';
+    },
     },
   };
   return { db, door, network: fakeNetwork(door), session, evaluator: new ScanEvaluator(session) };

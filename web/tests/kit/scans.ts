@@ -1,9 +1,10 @@
-import type { ActorsDb, StoredReader, TallyRecord } from '../../src/tallying/storage/database';
-import { parseEventReply, toUploadedEvent, type EventReply } from '../../src/tallying/api/reader-api';
-import { loadSnapshot } from '../../src/tallying/snapshot/storage';
+import { parseEventReply, toUploadedEvent, parsePushedEvents, type EventReply } from '../../src/tallying/api/scan-format';
 import { createQuestion } from '../../src/tallying/scans/questions';
 import { loadOccupancyIfEnforced, previewScan, type Scan } from '../../src/tallying/scans/scans';
 import { readVisitRecords } from '../../src/tallying/scans/visits';
+import { loadSnapshot } from '../../src/tallying/snapshot/storage';
+import type { ActorsDb, StoredReader, TallyRecord } from '../../src/tallying/storage/database';
+import { applyPush } from '../../src/tallying/sync/scan-log';
 import type { Door } from './door';
 
 /** Returns the answer that a phone would give from what it has stored. */
@@ -25,3 +26,7 @@ export function askOverHub(door: Door, question: TallyRecord): Promise<EventRepl
   const request = JSON.parse(JSON.stringify(toUploadedEvent(question))) as Parameters<Door['receive']>[1];
   return Promise.resolve(parseEventReply(door.receive(question.reader, request))!);
 }
+
+/** Delivers a message of the hub, in the form in which the API sends it. */
+export const receivePush = (db: ActorsDb, reader: StoredReader, message: unknown): Promise<boolean> =>
+  applyPush(db, reader, parsePushedEvents(message));

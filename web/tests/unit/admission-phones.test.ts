@@ -3,22 +3,21 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { fold, getVisit, type Visit } from '../../src/tallying/admission/fold';
 import { parseRules } from '../../src/tallying/admission/parsing';
 import { defaultRules, policies, type Rules } from '../../src/tallying/admission/rules';
-import type { TallyRecord } from '../../src/tallying/storage/database';
 import { hasScansToRelay } from '../../src/tallying/peers/relay';
 import { listReviewItems } from '../../src/tallying/scans/review';
+import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
+import { computeVisit, readVisitRecords } from '../../src/tallying/scans/visits';
 import { downloadSnapshot } from '../../src/tallying/snapshot/download';
 import { Snapshot } from '../../src/tallying/snapshot/snapshot';
 import { loadSnapshot } from '../../src/tallying/snapshot/storage';
-import { syncReader } from '../../src/tallying/sync/sync';
 import { loadOccupancy } from '../../src/tallying/storage/counters';
-import { applyPush } from '../../src/tallying/sync/scan-log';
-import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
-import { computeVisit, readVisitRecords } from '../../src/tallying/scans/visits';
+import type { TallyRecord } from '../../src/tallying/storage/database';
+import { syncReader } from '../../src/tallying/sync/sync';
 import { Door, toAdmissionEvent } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { PassOffice, TestPhone } from '../kit/phones';
 import { record, scanOf } from '../kit/readers';
-import { loadPreview } from '../kit/scans';
+import { loadPreview, receivePush } from '../kit/scans';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -106,7 +105,7 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
         if (action === 'link') await forward(phones[pick % 4]!, phone);
         if (action === 'sync') await syncReader(phone.db, phone.reader);
         if (action === 'push')
-          await applyPush(phone.db, phone.reader, { events: door.log.slice(pick % 5).reverse() });
+          await receivePush(phone.db, phone.reader, { events: door.log.slice(pick % 5).reverse() });
       }
 
       passTime(1);

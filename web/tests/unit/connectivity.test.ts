@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ConnectivityTracker, type Connectivity } from '../../src/tallying/scanner/session/connectivity-tracker';
 import { SyncLoop } from '../../src/tallying/sync/sync-loop';
-import { fetchCertificates, silenceMs } from '../../src/tallying/api/reader-api';
+import { fetchCertificates } from '../../src/tallying/api/certificate-requests';
+import { silenceMs } from '../../src/tallying/api/request';
 import { getBackoffMs, type SyncResult } from '../../src/tallying/sync/sync';
 
 describe('backoffMs', () => {

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { openDatabase, type ActorsDb } from '../../src/tallying/storage/database';
 import { Snapshot } from '../../src/tallying/snapshot/snapshot';
-import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
 import { rememberCertificate } from '../../src/tallying/storage/certificates';
 import { getLastFullSync, isIncomplete, loadCursor, updateCursor } from '../../src/tallying/storage/cursors';
-import { applyPush } from '../../src/tallying/sync/scan-log';
+import { openDatabase, type ActorsDb } from '../../src/tallying/storage/database';
+import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';
+import { receivePush } from '../kit/scans';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -39,25 +39,25 @@ describe('the cursor', () => {
     door.log.push(event('a'));
     await syncReader(db, reader);
     expect(await cursor()).toBe('p1');
-    expect(await applyPush(db, reader, { events: [event('b')], cursor: '', more: false })).toBe(true);
+    expect(await receivePush(db, reader, { events: [event('b')], cursor: '', more: false })).toBe(true);
     expect(await cursor()).toBe('p1');
     expect(await db.get('pointage', 'b')).toMatchObject({ reader_name: 'Sud', sent: 1 });
   });
 
   it('requires a sync when a push reports more events', async () => {
-    expect(await applyPush(db, reader, { events: [], cursor: '', more: true })).toBe(false);
+    expect(await receivePush(db, reader, { events: [], cursor: '', more: true })).toBe(false);
   });
 
   it('is unchanged by a malformed message', async () => {
     for (const nonsense of [null, 7, 'x', {}, { events: 3 }, { events: [{}] }]) {
-      await applyPush(db, reader, nonsense);
+      await receivePush(db, reader, nonsense);
     }
     expect(await cursor()).toBeUndefined();
     expect(await db.count('pointage')).toBe(0);
   });
 
   it('deduplicates known events', async () => {
-    await applyPush(db, reader, { events: [event('a'), event('a')], cursor: '' });
+    await receivePush(db, reader, { events: [event('a'), event('a')], cursor: '' });
     door.log.push(event('a'));
     await syncReader(db, reader);
     expect(await db.count('pointage')).toBe(1);

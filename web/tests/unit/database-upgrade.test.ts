@@ -17,7 +17,7 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../../src/tallying/storage/database';
-import { toUploadedEvent } from '../../src/tallying/api/reader-api';
+import { toUploadedEvent } from '../../src/tallying/api/scan-format';
 import { syncReader } from '../../src/tallying/sync/sync';
 import { loadOccupancy } from '../../src/tallying/storage/counters';
 import { countPending, listPending } from '../../src/tallying/sync/outbox';

@@ -240,7 +240,7 @@ describe('a barcode of another shop', () => {
   it('is looked up online if this device does not know it', async () => {
     scanner.session.isApiDown = false;
     expect(await scan(barcode)).toEqual({ tone: 'refused', reason: 'unknown-barcode' });
-    scanner.session.findByBarcode = () => Promise.resolve(scanOf(crypto.randomUUID()).certificate);
+    scanner.session.tickets.findByBarcode = () => Promise.resolve(scanOf(crypto.randomUUID()).certificate);
     expect(await scan(barcode)).toMatchObject({ tone: 'admitted', local: false });
   });
 
@@ -254,7 +254,7 @@ describe('a barcode of another shop', () => {
       await download({ certificate: ticket.certificate, barcodes: ticket.barcodes ?? [] });
       const found = { ...scanOf(ticket.certificate).certificate, data: { name: 'Anna' } };
       const lookUp = vi.fn(() => Promise.resolve(found));
-      scanner.session.findByBarcode = lookUp;
+      scanner.session.tickets.findByBarcode = lookUp;
       scanner.session.reader = { ...scanner.session.reader, searchesOnline };
 
       const result = await scan(barcode);
@@ -270,7 +270,7 @@ describe('a barcode of another shop', () => {
 
   it('waits for a connected shop only once, however many readings it has', async () => {
     const lookups: boolean[] = [];
-    scanner.session.findByBarcode = (_, immediate) => {
+    scanner.session.tickets.findByBarcode = (_, immediate) => {
       lookups.push(immediate);
       return Promise.resolve('unknown-barcode');
     };

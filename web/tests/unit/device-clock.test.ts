@@ -4,7 +4,7 @@ import { parseRules } from '../../src/tallying/admission/parsing';
 import { getClockOrigin } from '../../src/shared/browser/clock-jumps';
 import { estimateApiTime } from '../../src/tallying/common/clock';
 import type { StoredReader } from '../../src/tallying/storage/database';
-import { fetchReaderConfiguration } from '../../src/tallying/api/reader-api';
+import { fetchReaderConfiguration } from '../../src/tallying/api/configuration-requests';
 import { createRecord } from '../../src/tallying/scans/records';
 import { localData } from '../../src/shared/browser/site-data';
 import { north, scanOf, storedReader } from '../kit/readers';
@@ -109,7 +109,7 @@ describe.each([true, false])('an offline scan (check-in: %s)', (tally) => {
     scanner = await createScanner();
     scanner.session.reader = { ...scanner.session.reader, configuredAt: syncedAt, tally };
     scanner.session.isApiDown = true;
-    scanner.session.refreshRulesAndCertificates = () => Promise.resolve();
+    scanner.session.configuration.refreshRulesAndCertificates = () => Promise.resolve();
   });
 
   function scan(secondsAfterSync: number, ticket: object = {}) {

@@ -1,17 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { localData } from '../../src/shared/browser/site-data';
 import { EarlierLinks } from '../../src/tallying/scanner/session/earlier-links';
-import { openDatabase, type ActorsDb, type StoredReader } from '../../src/tallying/storage/database';
-import { downloadSnapshot } from '../../src/tallying/snapshot/download';
-import { syncReader } from '../../src/tallying/sync/sync';
 import { loadReviewItems } from '../../src/tallying/scans/review-items';
-import { applyPush } from '../../src/tallying/sync/scan-log';
 import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
 import { recordWalkIn } from '../../src/tallying/scans/walk-ins';
-import { localData } from '../../src/shared/browser/site-data';
+import { downloadSnapshot } from '../../src/tallying/snapshot/download';
+import { openDatabase, type ActorsDb, type StoredReader } from '../../src/tallying/storage/database';
+import { syncReader } from '../../src/tallying/sync/sync';
 import { Door } from '../kit/door';
 import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
-import { loadPreview } from '../kit/scans';
+import { loadPreview, receivePush } from '../kit/scans';
 
 const oldLink: StoredReader = { ...storedReader(north, 'Parking'), id: 'public-old' };
 const newLink: StoredReader = { ...storedReader(south, 'Parking'), id: 'public-new' };
@@ -98,8 +97,8 @@ describe('the sent scans of an earlier link', () => {
   const row = { ...copy, timestamp: 1000, received: 2000, reader_name: 'Parking', reader: oldLink.id };
 
   it('count once after their ticket was replaced', async () => {
-    await applyPush(db, oldLink, { events: [{ ...row, reader: oldLink.uuid }] });
-    await applyPush(db, newLink, { events: [row] });
+    await receivePush(db, oldLink, { events: [{ ...row, reader: oldLink.uuid }] });
+    await receivePush(db, newLink, { events: [row] });
 
     expect(await loadReviewItems(db, newLink)).toEqual([]);
     expect(await db.getAllKeys('pointage')).toEqual(['copy']);
@@ -108,14 +107,14 @@ describe('the sent scans of an earlier link', () => {
   it('count once if an older page stored the copy under the UUID', async () => {
     const stored = { event_uuid: 'copy', certificate_uuid: 'a', received: 2000, own: false };
     await db.put('pointage', record({ ...stored, sent: 1, reader: oldLink.uuid }));
-    await applyPush(db, newLink, { events: [row] });
+    await receivePush(db, newLink, { events: [row] });
 
     expect(await db.getAllKeys('pointage')).toEqual(['copy']);
   });
 
   it('stay undone if another device with that link made them', async () => {
-    await applyPush(db, oldLink, { events: [{ ...row, reader: oldLink.uuid }] });
-    await applyPush(db, newLink, { events: [{ ...row, event: 'undo', type: 'undo', related: 'copy' }] });
+    await receivePush(db, oldLink, { events: [{ ...row, reader: oldLink.uuid }] });
+    await receivePush(db, newLink, { events: [{ ...row, event: 'undo', type: 'undo', related: 'copy' }] });
 
     expect(await previewUnderNewLink()).toBe('admitted');
   });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AttendeeSearch } from '../../src/tallying/scanner/desk/attendee-search';
 import { Synchroniser } from '../../src/tallying/sync/synchroniser';
 import type { StoredReader } from '../../src/tallying/storage/database';
-import { parseCertificateState } from '../../src/tallying/api/reader-api';
+import { parseCertificateState } from '../../src/tallying/api/certificate-format';
 import { downloadSnapshot, needsSnapshot } from '../../src/tallying/snapshot/download';
 import { loadSnapshot, markSnapshotOutdated } from '../../src/tallying/snapshot/storage';
 import { applyCertificates, findCertificateByBarcode } from '../../src/tallying/storage/certificates';

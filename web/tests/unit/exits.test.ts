@@ -3,7 +3,7 @@ import { KioskModeLock } from '../../src/tallying/scanner/device/kiosk-mode-lock
 import { formatOccupancy } from '../../src/tallying/scanner/status/occupancy-view';
 import { parseRules } from '../../src/tallying/admission/parsing';
 import { openDatabase } from '../../src/tallying/storage/database';
-import { parseCounters } from '../../src/tallying/api/reader-api';
+import { parseCounters } from '../../src/tallying/api/counter-format';
 import { listOtherReaders } from '../../src/tallying/storage/other-readers';
 import { loadOccupancy, saveCounters } from '../../src/tallying/storage/counters';
 import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';

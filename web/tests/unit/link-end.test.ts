@@ -30,7 +30,7 @@ beforeEach(async () => {
   const linkEnd = { at: Date.now() / 1000 - day, secondsAfterScan: 7 * day };
   const reader = { ...storedReader(north, 'Nord'), linkEnd };
   await db.put('readers', reader);
-  session = new ReaderSession(reader, () => (wasRejected ||= session.readerRejection !== null));
+  session = new ReaderSession(reader, () => (wasRejected ||= session.configuration.rejection !== null));
 });
 
 afterEach(() => vi.unstubAllGlobals());
@@ -53,17 +53,17 @@ describe('a link that the API holds to have ended', () => {
   it('syncs as soon as it learns that it is open again', async () => {
     // Start from the API's own configuration, so that no changed setting causes the sync.
     isOpen = true;
-    await session.refreshConfiguration();
+    await session.configuration.refresh();
     await waitForSync();
     isOpen = false;
-    await session.refreshConfiguration();
+    await session.configuration.refresh();
     await waitForSync();
-    expect(session.readerRejection?.code).toBe('reader_expired');
+    expect(session.configuration.rejection?.code).toBe('reader_expired');
 
     isOpen = true;
-    await session.refreshConfiguration();
+    await session.configuration.refresh();
 
-    expect(session.readerRejection).toBeNull();
+    expect(session.configuration.rejection).toBeNull();
     expect(session.syncLoop.isRunning).toBe(true);
     await waitForSync();
   });

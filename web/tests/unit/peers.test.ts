@@ -1,29 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import {
-  buildSdpAnswer,
-  extractLinkCode,
-  formatLinkCode,
-  formatPairingCode,
-  mayShareNetwork,
-  decidePairingAction,
-  parseLinkCode,
-  type LinkCode,
-} from '../../src/tallying/peers/link-code';
-import type { Gossip } from '../../src/tallying/peers/gossip';
+import { overridableRefusals } from '../../src/tallying/admission/answers';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { runWithPriority } from '../../src/tallying/common/scan-priority';
 import { listDoors } from '../../src/tallying/peers/doors';
+import type { Gossip } from '../../src/tallying/peers/gossip';
+import { buildSdpAnswer, extractLinkCode, formatLinkCode, formatPairingCode, mayShareNetwork, decidePairingAction, parseLinkCode, type LinkCode } from '../../src/tallying/peers/link-code';
 import { hasScansToRelay, relayScans } from '../../src/tallying/peers/relay';
 import { listReviewItems } from '../../src/tallying/scans/review';
-import { runWithPriority } from '../../src/tallying/common/scan-priority';
-import { syncReader } from '../../src/tallying/sync/sync';
-import { parseRules } from '../../src/tallying/admission/parsing';
+import { recordLocalScan, recordRefusal, recordUndo } from '../../src/tallying/scans/scans';
 import { loadOccupancy } from '../../src/tallying/storage/counters';
 import { listPending } from '../../src/tallying/sync/outbox';
-import { applyPush } from '../../src/tallying/sync/scan-log';
-import { recordLocalScan, recordRefusal, recordUndo } from '../../src/tallying/scans/scans';
-import { overridableRefusals } from '../../src/tallying/admission/answers';
-import { scanOf } from '../kit/readers';
+import { syncReader } from '../../src/tallying/sync/sync';
 import { PassOffice, passSeconds, TestPhone, until } from '../kit/phones';
-import { addQuestion, loadPreview } from '../kit/scans';
+import { scanOf } from '../kit/readers';
+import { addQuestion, loadPreview, receivePush } from '../kit/scans';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -110,7 +100,7 @@ describe('gossip', () => {
     await hears(b, 'A');
     const preview = () => loadPreview(b.db, b.reader, scanOf(certificate));
     expect(await preview()).toEqual({ answer: 'duplicate', dependsOnPeers: true });
-    await applyPush(b.db, b.reader, {
+    await receivePush(b.db, b.reader, {
       events: [{ event, certificate, timestamp, reader: a.reader.id, answer: 'admitted' }],
     });
     expect(await preview()).toEqual({ answer: 'duplicate', dependsOnPeers: false });
@@ -137,7 +127,7 @@ describe('gossip', () => {
     await a.link(b);
     await hears(b, 'A');
     expect(await countInside(b)).toBe(1);
-    await applyPush(b.db, b.reader, {
+    await receivePush(b.db, b.reader, {
       events: [{ event, certificate, timestamp, received: a.now, reader: a.reader.id, answer: 'admitted' }],
     });
     expect(await countInside(b)).toBe(0);
@@ -287,18 +277,18 @@ describe('signed scans', () => {
     passTime(1);
     const event = crypto.randomUUID();
     const refusal = { event, certificate, timestamp: b.now, reader: b.reader.id, ...wrongDirection };
-    if (order === 'before') await applyPush(c.db, c.reader, { events: [refusal] });
+    if (order === 'before') await receivePush(c.db, c.reader, { events: [refusal] });
     await c.ledger.acceptScans(await logOf(b, c), 1, [
       await scanBy(b, { type: 'exit', answer: 'left', certificate, event }),
     ]);
-    if (order === 'after') await applyPush(c.db, c.reader, { events: [refusal] });
+    if (order === 'after') await receivePush(c.db, c.reader, { events: [refusal] });
     expect(await verdict(c, certificate)).toBe('duplicate');
   });
 
   it('does not send its own refused exit again, and lists it for review', async () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan(undefined, 'exit');
     const refusal = { event, certificate, timestamp: a.now, reader: a.reader.id, ...wrongDirection };
-    await applyPush(a.db, a.reader, { events: [refusal] });
+    await receivePush(a.db, a.reader, { events: [refusal] });
     expect(await listPending(a.db, a.reader.uuid)).toEqual([]);
     expect(await review(a)).toMatchObject([{ kind: 'refused-later' }]);
   });
@@ -306,7 +296,7 @@ describe('signed scans', () => {
   it("keeps an entry whose uuid is in another reader's refused scan", async () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
     const refusal = { event, certificate, timestamp: a.now, reader: b.reader.id, ...wrongDirection };
-    await applyPush(a.db, a.reader, { events: [refusal] });
+    await receivePush(a.db, a.reader, { events: [refusal] });
     expect(await verdict(a, certificate)).toBe('duplicate');
   });
 
@@ -314,7 +304,7 @@ describe('signed scans', () => {
     const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
     const copy = { event, certificate, timestamp: a.now, reader: b.reader.id, answer: 'admitted' };
     const undo = { ...copy, event: crypto.randomUUID(), type: 'undo', related: event };
-    await applyPush(a.db, a.reader, { events: [copy, undo] });
+    await receivePush(a.db, a.reader, { events: [copy, undo] });
     expect(await verdict(a, certificate)).toBe('duplicate');
     expect(await listPending(a.db, a.reader.uuid)).toHaveLength(1);
   });
@@ -326,7 +316,7 @@ describe('signed scans', () => {
     await hears(c, 'AB');
     expect(await verdict(c, certificate)).toBe('duplicate');
     const events = [{ event, certificate: crypto.randomUUID(), timestamp: a.now, answer: 'unknown' }];
-    await applyPush(a.db, a.reader, { events });
+    await receivePush(a.db, a.reader, { events });
     const [again] = await listPending(a.db, a.reader.uuid);
     expect(again).toMatchObject({ certificate_uuid: certificate });
     expect(again!.event_uuid).not.toBe(event);
@@ -542,7 +532,7 @@ describe('relaying', () => {
       received: 1,
       answer: 'admitted',
     };
-    await applyPush(b.db, b.reader, { events: [event] });
+    await receivePush(b.db, b.reader, { events: [event] });
     const counts: number[] = [];
     vi.stubGlobal('fetch', (_url: string, { body }: { body: string }) => {
       counts.push((JSON.parse(body) as { scans: [] }).scans.length);
@@ -577,7 +567,7 @@ describe('relaying', () => {
     await a.link(b);
     await hears(b, 'AA');
     const pushRow = ({ event_uuid: event, certificate_uuid: certificate, time: timestamp }: typeof logged) =>
-      applyPush(b.db, b.reader, {
+      receivePush(b.db, b.reader, {
         events: [{ event, certificate, timestamp, received: a.now, reader: a.reader.id, answer: 'admitted' }],
       });
     await pushRow(logged);

@@ -4,7 +4,7 @@ import { loadRoll, type RollQuery } from '../../src/tallying/scanner/roll/roll-l
 import { describeAge } from '../../src/tallying/scanner/roll/roll-texts';
 import { parseRules } from '../../src/tallying/admission/parsing';
 import { parseUnixSeconds } from '../../src/tallying/common/json';
-import { parseCertificateState } from '../../src/tallying/api/reader-api';
+import { parseCertificateState } from '../../src/tallying/api/certificate-format';
 import { runWithPriority, yieldThread } from '../../src/tallying/common/scan-priority';
 import { downloadSnapshot } from '../../src/tallying/snapshot/download';
 import { loadSnapshot } from '../../src/tallying/snapshot/storage';

@@ -1,22 +1,21 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { parseRules } from '../../src/tallying/admission/parsing';
+import { yieldThread, yieldToScans } from '../../src/tallying/common/scan-priority';
 import { ScanEvaluator } from '../../src/tallying/scanner/evaluation/scan-evaluator';
 import { ScanQueue } from '../../src/tallying/scanner/evaluation/scan-queue';
 import { createOverrideAttempt, type ScanResult } from '../../src/tallying/scanner/evaluation/scan-result';
-import { parseRules } from '../../src/tallying/admission/parsing';
-import type { ActorsDb } from '../../src/tallying/storage/database';
-import { yieldThread, yieldToScans } from '../../src/tallying/common/scan-priority';
-import { Snapshot } from '../../src/tallying/snapshot/snapshot';
-import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
-import { hasOutdatedData, rememberCertificate } from '../../src/tallying/storage/certificates';
-import { countPending } from '../../src/tallying/sync/outbox';
 import { questionLifetimeSeconds } from '../../src/tallying/scans/questions';
-import { applyPush } from '../../src/tallying/sync/scan-log';
+import { Snapshot } from '../../src/tallying/snapshot/snapshot';
+import { hasOutdatedData, rememberCertificate } from '../../src/tallying/storage/certificates';
+import type { ActorsDb } from '../../src/tallying/storage/database';
+import { countPending } from '../../src/tallying/sync/outbox';
+import { syncCertificates, syncReader } from '../../src/tallying/sync/sync';
 import type { Door } from '../kit/door';
 import type { FakeNetwork } from '../kit/fake-fetch';
 import { Issuer } from '../kit/issuer';
 import { north, record, scanOf, south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
-import { askOverHub } from '../kit/scans';
+import { askOverHub, receivePush } from '../kit/scans';
 
 const certificate = '33333333-3333-4333-8333-333333333333';
 let issuer: Issuer;
@@ -54,19 +53,19 @@ function setMainZone(main: object): void {
 /** Scans a ticket whose question reaches the API, but whose reply times out. */
 async function scanWithLostReply(): Promise<ScanResult> {
   const { ask } = session;
-  session.ask = async (question) => {
+  session.questions.ask = async (question) => {
     network.fault = 'answer-lost';
     await ask(question);
     network.fault = null;
     return 'asked';
   };
-  return scan().finally(() => (session.ask = ask));
+  return scan().finally(() => (session.questions.ask = ask));
 }
 
 const askAtAnotherDoor = () =>
   door.receive(south, { certificate, event: crypto.randomUUID(), type: 'seen', timestamp: 0, answer: 'ask' });
 
-const useHub = () => void (session.ask = (question) => askOverHub(door, question));
+const useHub = () => void (session.questions.ask = (question) => askOverHub(door, question));
 
 describe('a scan over the hub', () => {
   beforeEach(useHub);
@@ -96,7 +95,7 @@ describe('a scan over the hub', () => {
   });
 
   it('is asked anew if a sync withdrew it before the reply was stored', async () => {
-    session.ask = async (question) => {
+    session.questions.ask = async (question) => {
       useHub();
       const reply = await askOverHub(door, question);
       passTime(questionLifetimeSeconds + 1);
@@ -108,7 +107,7 @@ describe('a scan over the hub', () => {
   });
 
   it('is admitted once if another tab repeats its question', async () => {
-    session.ask = async (question) => {
+    session.questions.ask = async (question) => {
       useHub();
       expect(await new ScanEvaluator(session).evaluateCode(code)).toMatchObject({ tone: 'admitted' });
       return askOverHub(door, question);
@@ -130,7 +129,7 @@ describe.each(['hub', 'HTTP'])('an online scan (%s)', (route) => {
 
   it('is stored before it is sent', async () => {
     let pending = -1;
-    session.ask = async () => {
+    session.questions.ask = async () => {
       pending = await countPending(db, north);
       return 'asked';
     };
@@ -140,7 +139,7 @@ describe.each(['hub', 'HTTP'])('an online scan (%s)', (route) => {
 
   it("names another reader's entry", async () => {
     askAtAnotherDoor();
-    if (route === 'hub') await applyPush(db, session.reader, { events: door.log });
+    if (route === 'hub') await receivePush(db, session.reader, { events: door.log });
     expect(await scan()).toMatchObject({ tone: 'duplicate', first: { readerName: 'Sud', mine: false } });
   });
 
@@ -278,7 +277,7 @@ describe('an offline scan', () => {
 
     it('gets the latest data after the result, and keeps it for offline scans', async () => {
       const lookUp = vi.fn(() => Promise.resolve(corrected));
-      session.findByQrCode = lookUp;
+      session.tickets.findByQrCode = lookUp;
       session.isApiDown = false;
       const result = await scan();
       expect([result.tone, hasOutdatedData(result.certificate!)]).toEqual(['admitted', true]);
@@ -305,11 +304,11 @@ describe('an offline scan', () => {
     });
 
     it('needs no lookup if it is the new code', async () => {
-      session.findByQrCode = vi.fn();
+      session.tickets.findByQrCode = vi.fn();
 
       await evaluator.downloadName(await scan(await issuer.sign({ certificate, issuedAt: 200, data })));
 
-      expect(session.findByQrCode).not.toHaveBeenCalled();
+      expect(session.tickets.findByQrCode).not.toHaveBeenCalled();
     });
   });
 
@@ -521,7 +520,7 @@ describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only t
 it('a note is not skipped if the admission arrives in a push', async () => {
   door.tickets.set(certificate, { version: 100, revision: 2, note: 'Check ID' });
   await scanWithLostReply();
-  await applyPush(db, session.reader, { events: door.log });
+  await receivePush(db, session.reader, { events: door.log });
   expect(await scan()).toMatchObject({ tone: 'note' });
 });
 
@@ -582,7 +581,7 @@ describe('ScanQueue', () => {
     queue.enqueueCode(code);
     await waitForResults(1);
     const { ask } = session;
-    session.ask = async (question) => {
+    session.questions.ask = async (question) => {
       await vi.waitUntil(() => view.result === null, { timeout: 30_000 });
       return ask(question);
     };

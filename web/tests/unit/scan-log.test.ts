@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/tallying/storage/database';
-import { parseEventReply } from '../../src/tallying/api/reader-api';
-import { listReviewItems } from '../../src/tallying/scans/review';
-import { Snapshot } from '../../src/tallying/snapshot/snapshot';
-import { syncReader } from '../../src/tallying/sync/sync';
+import { parseEventReply } from '../../src/tallying/api/scan-format';
 import { recordAnswer } from '../../src/tallying/scans/online-scan';
-import { listPending } from '../../src/tallying/sync/outbox';
 import { withdrawQuestion } from '../../src/tallying/scans/questions';
-import { applyPush, recordReplies } from '../../src/tallying/sync/scan-log';
+import { listReviewItems } from '../../src/tallying/scans/review';
 import { recordLocalScan, recordResolve, recordUndo } from '../../src/tallying/scans/scans';
+import { Snapshot } from '../../src/tallying/snapshot/snapshot';
+import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/tallying/storage/database';
+import { listPending } from '../../src/tallying/sync/outbox';
+import { recordReplies } from '../../src/tallying/sync/scan-log';
+import { syncReader } from '../../src/tallying/sync/sync';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';
-import { addQuestion, loadPreview } from '../kit/scans';
+import { addQuestion, loadPreview, receivePush } from '../kit/scans';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -30,7 +30,7 @@ afterEach(() => {
 const admit = async () => (await recordLocalScan(db, reader, scanOf('a')))!;
 const preview = async () => (await loadPreview(db, reader, scanOf('a'))).answer;
 const review = async () => listReviewItems(reader, await db.getAll('pointage'));
-const push = (...events: object[]) => applyPush(db, reader, { events });
+const push = (...events: object[]) => receivePush(db, reader, { events });
 const toRow = ({ event_uuid: event, type, time: timestamp }: TallyRecord) => ({
   event,
   certificate: 'a',

@@ -7,7 +7,7 @@ describe('a short code on the main screen', () => {
     const { session, evaluator } = await createScanner();
     const { certificate } = scanOf(crypto.randomUUID());
     session.reader = { ...session.reader, ...shop, tally: false };
-    session.findByShortCode = (code) => Promise.resolve(code === '67J9HWDY' ? certificate : 'not-found');
+    session.tickets.findByShortCode = (code) => Promise.resolve(code === '67J9HWDY' ? certificate : 'not-found');
 
     expect(await evaluator.evaluateCode('67j9-hwdy')).toMatchObject({ tone: 'valid' });
     expect(await evaluator.evaluateCode('67J9-HWDZ')).toMatchObject({ tone: 'refused' });
@@ -15,7 +15,7 @@ describe('a short code on the main screen', () => {
 
   it('says why it cannot be looked up', async () => {
     const { session, evaluator } = await createScanner();
-    session.findByShortCode = () => Promise.resolve('limited');
+    session.tickets.findByShortCode = () => Promise.resolve('limited');
     expect(await evaluator.evaluateCode('67J9-HWDY')).toMatchObject({ reason: 'limited-code' });
 
     session.isApiDown = true;

@@ -1,7 +1,8 @@
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { unwrap, wrap } from 'idb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ScanEvaluator, type ReaderSessionView } from '../../src/tallying/scanner/evaluation/scan-evaluator';
+import type { ReaderSessionView } from '../../src/tallying/scanner/evaluation/reader-session-view';
+import { ScanEvaluator } from '../../src/tallying/scanner/evaluation/scan-evaluator';
 import { isInMemory, openStorage } from '../../src/tallying/scanner/device/storage';
 import { reopenDatabase } from '../../src/tallying/scanner/device/storage-recovery';
 import { onDatabaseTrouble, openDatabase } from '../../src/tallying/storage/database';
@@ -73,17 +74,23 @@ describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)
     isApiDown: route === 'offline',
     clockState: 'measured',
     isStorageFull: false,
+    configuration: {
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: () => Promise.resolve(),
+    },
+    tickets: {
     findByQrCode: () => Promise.resolve(null),
     findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve('unknown-barcode'),
+    },
+    questions: {
     async ask(question) {
       // Like the page, use HTTP if an undo has to go with the question.
       if (route === 'hub' && (await countPending(await openDatabase(), north)) === 1)
         return askOverHub(door, question);
       await sendQuestion(await openDatabase(), reader, question, 60_000);
       return 'asked';
+    },
     },
   };
 

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openDatabase, type TallyRecord } from '../../src/tallying/storage/database';
-import { applyPush } from '../../src/tallying/sync/scan-log';
 import { recordLocalScan, recordUndo } from '../../src/tallying/scans/scans';
 import { exceedsUndoLimit } from '../../src/tallying/scans/undo-limit';
+import { openDatabase, type TallyRecord } from '../../src/tallying/storage/database';
 import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
+import { receivePush } from '../kit/scans';
 
 describe('the undo limit', () => {
   const reader = storedReader(north, 'Nord');
@@ -54,7 +54,7 @@ describe('the undo limit', () => {
     const db = await openDatabase();
     const undo = { certificate: 'certificate', type: 'undo', reader: south, timestamp: now, outcome };
     const events = ['a', 'b'].map((related) => ({ ...undo, event: `undo of ${related}`, related }));
-    await applyPush(db, reader, { events });
+    await receivePush(db, reader, { events });
     const scan = record();
     await db.add('pointage', scan);
     expect(await exceedsUndoLimit(db, reader, scan.event_uuid)).toBe(expected);

@@ -24,7 +24,7 @@ let scanner: Scanner;
 beforeEach(async () => {
   scanner = await createScanner();
   scanner.session.isApiDown = true;
-  scanner.session.refreshRulesAndCertificates = () => Promise.resolve();
+  scanner.session.configuration.refreshRulesAndCertificates = () => Promise.resolve();
 });
 
 afterEach(() => {

@@ -9,6 +9,8 @@ export const asStringList = (value: unknown): string[] => (Array.isArray(value) 
 
 export const asNumberOrNull = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 
+export const asNumber = (value: unknown): number => asNumberOrNull(value) ?? 0;
+
 export const asObjectList = (value: unknown): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isJsonObject) : [];
 
@@ -25,4 +27,11 @@ export function parseMap<T>(value: unknown, parseEntry: (entry: JsonObject) => T
 export function parseUnixSeconds(value: unknown): number | null {
   const time = typeof value === 'string' ? Date.parse(value) / 1000 : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : null;
+}
+
+/** Parses an object as a string map, converting numbers and booleans to strings. */
+export function parseStringMap(value: unknown): Record<string, string> | null {
+  if (!isJsonObject(value)) return null;
+  const pairs = Object.entries(value).filter(([, entry]) => entry !== null && typeof entry !== 'object');
+  return Object.fromEntries(pairs.map(([key, entry]) => [key, String(entry)]));
 }

@@ -1,4 +1,4 @@
-import { postPeers, type PeerSignal } from '../api/reader-api';
+import { postPeers, type PeerSignal } from '../api/peer-requests';
 import { getBackoffMs } from '../sync/sync';
 import { formatLinkCode, parseLinkCode } from './link-code';
 import type { ReaderContext } from './ledger';

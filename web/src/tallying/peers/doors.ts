@@ -1,4 +1,4 @@
-import type { ReaderLastSeen } from '../api/reader-api';
+import type { ReaderLastSeen } from '../api/last-seen-requests';
 
 /** Another reader of the same campaign, as seen from this phone. */
 export interface Door {

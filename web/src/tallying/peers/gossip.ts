@@ -1,5 +1,5 @@
 import { isJsonObject, type JsonObject } from '../common/json';
-import { protocolVersion } from '../api/reader-api';
+import { protocolVersion } from '../api/scan-format';
 import { maxPhones, type Ledger, type PhoneLog } from './ledger';
 import { verifyMessage } from './signatures';
 

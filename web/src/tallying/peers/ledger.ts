@@ -10,7 +10,7 @@ import {
 } from '../storage/database';
 import type { JsonObject } from '../common/json';
 import { createScanBatches, isInSnapshot, readScansAfter } from './peer-scans';
-import type { PeersResponse } from '../api/reader-api';
+import type { PeersResponse } from '../api/peer-requests';
 import {
   processInSteps,
   recordsPerStep,

@@ -1,7 +1,8 @@
 import { estimateApiTime } from '../common/clock';
 import type { ActorsDb, PeerScan, PeerScanBatch, StoredReader, TallyRecord } from '../storage/database';
 import { createScanBatch, isInSnapshot } from './peer-scans';
-import { postRelay, type RelayStatus } from '../api/reader-api';
+import { postRelay } from '../api/peer-requests';
+import type { RelayStatus } from '../api/scan-format';
 import { processInSteps } from '../common/scan-priority';
 import { loadSnapshot } from '../snapshot/storage';
 

@@ -1,25 +1,26 @@
 import catalogs from 'virtual:catalogs/scanner';
 import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
 import decoderUrl from '../../shared/camera/zxing.worker.ts?worker&url';
+import { registerServiceWorker } from '../../shared/browser/service-worker';
 import { L } from '../../shared/i18n';
 import { setUpLanguage } from '../../shared/i18n/page';
-import { parseReaderPath } from '../common/worker-bridge';
+import { create } from '../../shared/ui/dom';
+import { silenceMs } from '../api/request';
 import { getValidityAt } from '../certificates/certificate';
+import { parseReaderPath } from '../common/worker-bridge';
 import { onDatabaseTrouble, openDatabase, runWithDatabase, type StoredReader } from '../storage/database';
 import { isStorageFull } from '../storage/database-connection';
-import { silenceMs } from '../api/reader-api';
 import { countPending } from '../sync/outbox';
-import { create } from '../../shared/ui/dom';
-import { registerServiceWorker } from '../../shared/browser/service-worker';
-import { ReaderController } from './reader-controller';
-import { isClockDoubt } from './session/device-clock';
 import { installationOffer } from './device/installation';
-import { notices, showDatabaseErrorNotice } from './ui/notices';
-import type { ServiceWorkerState } from './status/offline-readiness';
-import { fetchAndStoreReader, ReaderSession } from './session/reader-session';
-import { StartScreen } from './start-screen';
 import { openStorage } from './device/storage';
 import { reopenDatabase } from './device/storage-recovery';
+import { ReaderController } from './reader-controller';
+import { isClockDoubt } from './session/device-clock';
+import { fetchAndStoreReader, type ReaderRejection } from './session/reader-configuration';
+import { ReaderSession } from './session/reader-session';
+import { StartScreen } from './start-screen';
+import type { ServiceWorkerState } from './status/offline-readiness';
+import { notices, showDatabaseErrorNotice } from './ui/notices';
 
 const retryDelayMs = 5_000;
 const reopeningDelayMs = 60_000;
@@ -167,7 +168,7 @@ async function startReader(reader: StoredReader, mayBeOutdated: boolean): Promis
   if (history.state === 'exit') session.selectedDirection = 'exit';
   controller = new ReaderController(session, () => serviceWorkerState);
   await onSessionChanged();
-  const refreshed = mayBeOutdated ? session.refreshConfiguration() : null;
+  const refreshed = mayBeOutdated ? session.configuration.refresh() : null;
   await controller.start();
   await refreshed;
 }
@@ -181,7 +182,8 @@ async function onSessionChanged(): Promise<void> {
   await session.correctForClockJump();
   const validityEnd = await session.findEnd();
   if (isOutdated) return;
-  const { reader, readerRejection, clockState, now } = session;
+  const { reader, clockState, now } = session;
+  const readerRejection = session.configuration.rejection;
   const validity = getValidityAt({ validityStart: reader.validityStart, validityEnd }, now);
   if (validity !== 'valid' && !isClockDoubt(clockState)) {
     controller.stopScanning();
@@ -206,7 +208,7 @@ async function onSessionChanged(): Promise<void> {
 
 async function showReaderRejection(
   uuid: string,
-  problem: NonNullable<ReaderSession['readerRejection']>,
+  problem: ReaderRejection,
 ): Promise<void> {
   const unsentCount = await countUnsentScans(uuid);
   if (problem.status === 404) startScreen.show({ kind: 'unknown' }, unsentCount);
@@ -218,7 +220,7 @@ const countUnsentScans = async (uuid: string): Promise<number> => countPending(a
 /** Shows why the first visit was rejected. A link that has ended can open again, so it is tried again. */
 async function waitForReopening(
   uuid: string,
-  problem: NonNullable<ReaderSession['readerRejection']>,
+  problem: ReaderRejection,
 ): Promise<void> {
   await showReaderRejection(uuid, problem);
   if (problem.code === 'reader_expired') self.setTimeout(() => void openReader(uuid), reopeningDelayMs);

@@ -270,7 +270,7 @@ export class ReaderController {
     this.searchPanel.refresh();
     if (!this.resultView.isKioskMode) void this.recentScans.reload();
     const shown = this.resultView.result;
-    const current = shown?.certificate && (await this.session.findCertificate(shown.certificate.certificate));
+    const current = shown?.certificate && (await this.session.tickets.findCertificate(shown.certificate.certificate));
     if (this.resultView.result === shown && (!shown || current?.erased)) this.resultView.clearAttendee();
   }
 
@@ -376,7 +376,7 @@ export class ReaderController {
     const { readableMetadata, holdsNames, shownDetails } = this.session.reader;
     if (readableMetadata.length === 0) return;
     if (details) this.resultView.showMetadata(certificate, details);
-    const fetched = await this.session.fetchMetadata(certificate, this.lastScannedText);
+    const fetched = await this.session.tickets.fetchMetadata(certificate, this.lastScannedText);
     // A phone that stores all details knows offline that this ticket has none.
     const storesAll = holdsNames && readableMetadata.every((key) => shownDetails?.includes(key));
     if (fetched || !(details || storesAll)) this.resultView.showMetadata(certificate, fetched);
@@ -387,7 +387,7 @@ export class ReaderController {
     this.bookingSheet.stop();
     let isUndone: boolean;
     try {
-      isUndone = await this.session.undo(event);
+      isUndone = await this.session.history.undo(event);
     } catch (error) {
       console.error(error);
       const describeCause = isStorageFull(error) ? describeFullStorage : describeStorageError;
@@ -404,11 +404,11 @@ export class ReaderController {
   }
 
   private async offerToCancelWalkIn(event: string): Promise<void> {
-    const walkIn = await this.session.findWalkIn(event);
+    const walkIn = await this.session.walkIns.findByScan(event);
     if (!walkIn) return;
     const { name } = writeHolder(walkIn);
     const close = () => notices.hide('walk-in');
-    const cancel = () => void this.session.cancelWalkIn(walkIn).then(close, showDatabaseErrorNotice);
+    const cancel = () => void this.session.walkIns.cancel(walkIn).then(close, showDatabaseErrorNotice);
     notices.show('walk-in', {
       text: () => L('{name} still has a ticket.', { name }),
       actions: [

@@ -4,7 +4,7 @@
  */
 import type { Answer } from '../admission/answers';
 import type { ActorsDb, Store, StoredCertificate, StoredReader, TallyRecord } from '../storage/database';
-import type { EventReply } from '../api/reader-api';
+import type { EventReply } from '../api/scan-format';
 import type { Snapshot } from '../snapshot/snapshot';
 import { mergeCertificate } from '../storage/certificates';
 import { asClosed, createQuestion, isAnswered, isOpenQuestion } from './questions';

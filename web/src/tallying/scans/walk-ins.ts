@@ -7,7 +7,8 @@ import { findCurrentSession, type Rules } from '../admission/rules';
 import { getWalkInValidity } from '../admission/walk-in-validity';
 import { estimateApiTime } from '../common/clock';
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../storage/database';
-import { postWalkIns, type ApiReply, type FullSession, type WalkInOutcome } from '../api/reader-api';
+import type { ApiReply } from '../api/request';
+import { postWalkIns, type FullSession, type WalkInOutcome } from '../api/walk-in-requests';
 import { writeHolder } from '../certificates/ticket-holder';
 import { durable } from './scans';
 

@@ -1,16 +1,10 @@
 /** The format of `GET /pointage/snapshot`. It is specified in docs/reference/scanner-snapshot.md. */
 import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
-import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../storage/database';
-import {
-  asNumberOrNull,
-  asObjectList,
-  asString,
-  asStringList,
-  isJsonObject,
-  parseUnixSeconds,
-} from '../common/json';
+import { parseCertificateState } from '../api/certificate-format';
 import { splitNameIntoWords } from '../certificates/names';
+import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject, parseUnixSeconds, type JsonObject } from '../common/json';
+import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../storage/database';
 
 const supportedFormat = 1;
 
@@ -49,6 +43,20 @@ export function getPageNumber(certificate: string, pageCount: number): number {
     hash = Math.imul(hash ^ certificate.charCodeAt(index), 0x01000193);
   }
   return (hash >>> 0) % pageCount;
+}
+
+/** Parses a line of a page's `tickets`. `replacedBy` is empty unless the ticket was replaced. */
+export function parseTicketLine(line: string, header: SnapshotHeader, campaign: string) {
+  const tab = line.indexOf('\t');
+  const owner = { certificate: line.slice(0, tab), campaign };
+  const ticket = JSON.parse(line.slice(tab + 1)) as JsonObject;
+  const events = (ticket.events ?? []) as unknown[][];
+  return {
+    certificate: owner.certificate,
+    state: parseCertificateState(ticket),
+    replacedBy: asString(ticket.replacedBy),
+    records: events.map((event) => parseEvent(event, header, owner)),
+  };
 }
 
 /** Converts an item of a ticket's `events` to a record. */

@@ -1,6 +1,6 @@
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../storage/database';
 import { asString, parseUnixSeconds, type JsonObject } from '../common/json';
-import { parseCertificateState } from '../api/reader-api';
+import { parseCertificateState } from '../api/certificate-format';
 import { findToken, getPageNumber, parseBarcodes, parseEvent, toBarcodeToken } from './format';
 import { getLineAt, getParallelLine } from './lines';
 

@@ -4,7 +4,7 @@
  */
 import { estimateApiTime } from '../common/clock';
 import type { ActorsDb, Store, StoredCertificate, StoredReader } from './database';
-import type { CertificatePage } from '../api/reader-api';
+import type { CertificatePage } from '../api/certificate-format';
 import { processInSteps, yieldToScans, type Priority } from '../common/scan-priority';
 import { getPageNumber } from '../snapshot/format';
 import { redactPage } from '../snapshot/redaction';

@@ -1,7 +1,7 @@
 import { getZone, mainZone } from '../admission/rules';
 import { estimateApiTime } from '../common/clock';
 import type { ActorsDb, StoredReader } from './database';
-import type { Counters, ZoneCounters } from '../api/reader-api';
+import type { Counters, ZoneCounters } from '../api/counter-format';
 
 interface StoredCounters extends Counters {
   /** When this device received the counters, in Unix seconds (API clock). */

@@ -157,7 +157,7 @@ export interface StoredReader {
   readonly tally: boolean;
   /** With `both`, the operator selects the direction. */
   readonly direction: Direction | 'both';
-  /** The zone of the next scan. The API sends the default, which `ReaderSession` replaces with the chosen one. */
+  /** The zone of the next scan. The API sends the default, which the scanner replaces with the chosen one. */
   readonly zone: string;
   /** The zones between which the operator switches, if there are several. */
   readonly zones?: readonly string[];

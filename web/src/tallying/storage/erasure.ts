@@ -6,7 +6,7 @@
  */
 import { estimateApiTime } from '../common/clock';
 import type { ActorsDb, StoredCertificate, StoredReader } from './database';
-import type { ApiReply } from '../api/reader-api';
+import type { ApiReply } from '../api/request';
 import { processInSteps, yieldToScans } from '../common/scan-priority';
 import { redactPage } from '../snapshot/redaction';
 import {

@@ -1,5 +1,5 @@
 import type { ActorsDb, StoredReader, TallyRecord } from './database';
-import type { ReaderLastSeen } from '../api/reader-api';
+import type { ReaderLastSeen } from '../api/last-seen-requests';
 import { isScan } from '../scans/records';
 
 const maxNewestScans = 200;

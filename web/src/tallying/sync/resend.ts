@@ -2,11 +2,11 @@
  * Sends a reader's acknowledged events again after a new epoch, newest first, because those are the ones that a
  * database loses. The events do not return to the outbox, so new scans never queue behind them.
  */
-import { isRefusal } from '../admission/answers';
+import type { ApiReply } from '../api/request';
+import { postResentEvents } from '../api/scan-requests';
 import { estimateApiTime } from '../common/clock';
-import type { ActorsDb, StoredReader, TallyRecord } from '../storage/database';
-import { postResentEvents, type ApiReply } from '../api/reader-api';
 import { processInSteps } from '../common/scan-priority';
+import type { ActorsDb, StoredReader, TallyRecord } from '../storage/database';
 import { loadEpochState, updateEpochState } from './epoch';
 
 export const maxResendAgeSeconds = 7 * 86_400;
@@ -66,7 +66,7 @@ async function loadResendable(
 /** Returns whether the API has confirmed all events. An event that it rejects as invalid is skipped. */
 async function sendBatch(reader: StoredReader, records: readonly TallyRecord[]): Promise<ApiReply<boolean>> {
   if (records.length === 0) return { kind: 'ok', value: true };
-  const reply = await postResentEvents(reader.uuid, records.map(toResentEvent), true);
+  const reply = await postResentEvents(reader.uuid, records, true);
   if (reply.kind === 'ok') {
     const { replies } = reply.value;
     const isConfirmed = ({ event_uuid }: TallyRecord) =>
@@ -80,18 +80,3 @@ async function sendBatch(reader: StoredReader, records: readonly TallyRecord[]):
   return first.kind === 'ok' && first.value ? sendBatch(reader, records.slice(middle)) : first;
 }
 
-/** Converts an event to a fact: the time that the API stored, and the answer that the door showed. */
-function toResentEvent(record: TallyRecord) {
-  const { certificate_uuid, event_uuid, time, related, zone, override, offline, decision: answer } = record;
-  return {
-    certificate: certificate_uuid || undefined,
-    event: event_uuid,
-    timestamp: time,
-    type: isRefusal(answer) ? 'refused' : record.type,
-    answer,
-    related,
-    zone,
-    override,
-    offline,
-  };
-}

@@ -1,18 +1,17 @@
 import type { Answer } from '../admission/answers';
 import { mainZone } from '../admission/rules';
+import type { EventReply, LoggedEvent, SyncResponse, PushedEvents } from '../api/scan-format';
 import { estimateApiTime } from '../common/clock';
-import type { ActorsDb, Store, StoredReader, TallyRecord } from '../storage/database';
-import { isJsonObject } from '../common/json';
-import { parseEvents, type EventReply, type LoggedEvent, type SyncResponse } from '../api/reader-api';
 import { processInSteps, type Priority } from '../common/scan-priority';
+import { isOpenQuestion } from '../scans/questions';
+import { isPassageRecord, isSameEvent, isScan, withIndexKeys } from '../scans/records';
+import { hasConflicts, readVisitRecords } from '../scans/visits';
 import type { Snapshot } from '../snapshot/snapshot';
 import { loadSnapshot, markSnapshotOutdated } from '../snapshot/storage';
 import { mergeCertificate } from '../storage/certificates';
 import { saveCounters } from '../storage/counters';
 import { createEmptyCursor } from '../storage/cursors';
-import { isOpenQuestion } from '../scans/questions';
-import { isPassageRecord, isSameEvent, isScan, withIndexKeys } from '../scans/records';
-import { hasConflicts, readVisitRecords } from '../scans/visits';
+import type { ActorsDb, Store, StoredReader, TallyRecord } from '../storage/database';
 
 /**
  * Stores a sync response. The cursor advances only if it is still at `since`, so that a delayed response cannot
@@ -45,10 +44,9 @@ export async function applySync(
  * Stores the events that the hub pushed. Pushes can be lost or reordered, so they do not move the cursor.
  * @returns False if a sync is needed to get the remaining events.
  */
-export async function applyPush(db: ActorsDb, reader: StoredReader, message: unknown): Promise<boolean> {
-  if (!isJsonObject(message)) return false;
-  await storeLoggedEvents(db, reader, parseEvents(message.events));
-  return message.more !== true;
+export async function applyPush(db: ActorsDb, reader: StoredReader, pushed: PushedEvents): Promise<boolean> {
+  await storeLoggedEvents(db, reader, pushed.events);
+  return !pushed.more;
 }
 
 /** Stores the API's replies to uploaded events. */

@@ -1,15 +1,11 @@
 import { isCurrentOrigin } from '../../shared/browser/clock-jumps';
 import type { ActorsDb, StoredReader, TallyRecord } from '../storage/database';
 import { hasScansToRelay, relayScans } from '../peers/relay';
-import {
-  fetchCertificates,
-  fetchReaderConfiguration,
-  postSync,
-  type ApiFailure,
-  type ApiReply,
-  type SyncResponse,
-  type SyncOptions,
-} from '../api/reader-api';
+import { fetchCertificates } from '../api/certificate-requests';
+import { fetchReaderConfiguration } from '../api/configuration-requests';
+import type { ApiFailure, ApiReply } from '../api/request';
+import type { SyncResponse } from '../api/scan-format';
+import { postSync, type SyncOptions } from '../api/scan-requests';
 import type { Priority } from '../common/scan-priority';
 import { deleteSnapshot } from '../snapshot/storage';
 import { applyCertificates } from '../storage/certificates';

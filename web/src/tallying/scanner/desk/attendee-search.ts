@@ -8,7 +8,8 @@ import {
 } from '../../storage/database';
 import { ignoreFullStorage } from '../../storage/database-connection';
 import { splitNameIntoWords } from '../../certificates/names';
-import { searchCertificates, type FoundCertificates } from '../../api/reader-api';
+import type { FoundCertificates } from '../../api/certificate-format';
+import { searchCertificates } from '../../api/certificate-requests';
 import { yieldToScans } from '../../common/scan-priority';
 import { ranks, NameQuery, type Rank } from '../../certificates/name-query';
 import { createSearchWords, getSearchedValues, getWords } from '../../snapshot/format';

@@ -74,7 +74,7 @@ export class BookingSheet {
     // A QR code does not name its booking, so a ticket that is newer than the last sync must be downloaded first.
     const scanned = certificate.aliases
       ? certificate
-      : await this.session.downloadNewTicket(certificate.certificate);
+      : await this.session.tickets.downloadNewTicket(certificate.certificate);
     if (scanned?.aliases?.booking === undefined) return;
     const others = await this.loadOthers(scanned);
     const count = this.selectAwaited(others).length;

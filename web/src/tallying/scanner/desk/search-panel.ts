@@ -1,7 +1,8 @@
 import { L, N } from '../../../shared/i18n';
 import { parseShortCode } from '../../certificates/certificate';
 import type { StoredCertificate } from '../../storage/database';
-import { postWalkInRenewal, silenceMs } from '../../api/reader-api';
+import { silenceMs } from '../../api/request';
+import { postWalkInRenewal } from '../../api/walk-in-requests';
 import { normaliseTypedCode } from '../../../shared/text/typed-code';
 import { byId, setText } from '../../../shared/ui/dom';
 import { createAttendeeRow } from './attendee-row';
@@ -207,8 +208,8 @@ export class SearchPanel {
     this.showProblem(null);
     const reply = await postWalkInRenewal(session.reader.uuid, ticket.certificate);
     if (reply.kind === 'ok') {
-      session.fullSession = reply.value.fullSession;
-      const renewed = await session.downloadNewTicket(ticket.certificate).catch(console.warn);
+      session.walkIns.fullSession = reply.value.fullSession;
+      const renewed = await session.tickets.downloadNewTicket(ticket.certificate).catch(console.warn);
       this.onChosen(renewed ?? ticket);
     } else {
       const reason = reply.kind === 'refused' ? describeApiError(reply.code) : describeSilence();
@@ -254,7 +255,7 @@ export class SearchPanel {
   }
 
   private async scanShortCode(text: string, code: string): Promise<void> {
-    const found = await this.session.findByShortCode(code);
+    const found = await this.session.tickets.findByShortCode(code);
     // The operator has moved on to another attendee.
     if (this.typedText !== text || this.root.hidden) return;
     if (typeof found === 'string') return this.showProblem(describeCodeProblem(found));
@@ -266,7 +267,7 @@ export class SearchPanel {
   /** Lists the ticket without scanning it, because a mistyped serial number is often another ticket's. */
   private async listBarcode(text: string): Promise<void> {
     const { session } = this;
-    const problem = await session.search.findBarcode(text, (...lookup) => session.findByBarcode(...lookup));
+    const problem = await session.search.findBarcode(text, (...lookup) => session.tickets.findByBarcode(...lookup));
     if (this.typedText !== text) return;
     if (problem === null) {
       this.showProblem(null);

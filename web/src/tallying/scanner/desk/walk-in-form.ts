@@ -118,7 +118,7 @@ export class WalkInForm {
         type: this.selectedType,
       };
       if (await this.warnOfNamesake(`${walkIn.firstName} ${walkIn.surname}`.trim())) return;
-      const certificate = await this.session.addWalkIn(walkIn);
+      const certificate = await this.session.walkIns.add(walkIn);
       const isFormFinished = certificate.certificate === this.certificate;
       if (isFormFinished) this.form.reset();
       this.onAdded(certificate, isFormFinished);

@@ -5,7 +5,7 @@ import { Mesh } from '../../peers/mesh';
 import { AutoConnector } from '../../peers/auto-connector';
 import { onDatabaseChanged } from '../../common/worker-bridge';
 import { isOwn } from '../../scans/readers';
-import type { ReaderLastSeen } from '../../api/reader-api';
+import type { ReaderLastSeen } from '../../api/last-seen-requests';
 import { recordsPerStep } from '../../common/scan-priority';
 import type { ReaderSession } from '../session/reader-session';
 import { isInMemory } from '../device/storage';
@@ -60,7 +60,7 @@ export class PeerManager {
     this.autoConnector?.pollNow();
     if (document.visibilityState === 'hidden') return;
     await this.startLinksWithLock({ ifAvailable: true });
-    if (this.supportsLinks && !this.mesh && (await this.session.refreshReadersLastSeen()))
+    if (this.supportsLinks && !this.mesh && (await this.session.readers.refreshLastSeen()))
       await this.startLinksWithLock({ steal: true });
   }
 
@@ -128,7 +128,7 @@ export class PeerManager {
   }
 
   private async start(): Promise<void> {
-    this.readersLastSeen = await this.session.loadReadersLastSeen();
+    this.readersLastSeen = await this.session.readers.loadLastSeen();
     const ledger = await Ledger.open(this.session);
     if (this.mesh) return;
     this.knownScanCount = ledger.peerScanCount;
@@ -168,10 +168,10 @@ export class PeerManager {
   private async onPolled(ledger: Ledger): Promise<void> {
     if (
       performance.now() - this.lastSeenFetchedAt >= lastSeenRefreshIntervalMs &&
-      (await this.session.refreshReadersLastSeen())
+      (await this.session.readers.refreshLastSeen())
     ) {
       this.lastSeenFetchedAt = performance.now();
-      this.readersLastSeen = await this.session.loadReadersLastSeen();
+      this.readersLastSeen = await this.session.readers.loadLastSeen();
     }
     if (performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();

@@ -1,7 +1,9 @@
 import { isRefusal } from '../../admission/answers';
 import { estimateApiTime } from '../../common/clock';
 import type { ActorsDb, StoredReader, TallyRecord } from '../../storage/database';
-import { postSync, type ApiReply, type EventReply, type SyncResponse } from '../../api/reader-api';
+import type { ApiReply } from '../../api/request';
+import type { EventReply, SyncResponse } from '../../api/scan-format';
+import { postSync } from '../../api/scan-requests';
 import { loadCursor } from '../../storage/cursors';
 import { listPending } from '../../sync/outbox';
 import {

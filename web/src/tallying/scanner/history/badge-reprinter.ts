@@ -1,5 +1,6 @@
 import { L } from '../../../shared/i18n';
-import { postBadge, type ApiFailure } from '../../api/reader-api';
+import { postBadge } from '../../api/badge-requests';
+import type { ApiFailure } from '../../api/request';
 import type { RecentScan } from '../../scans/recent-scans';
 import { describeApiError } from '../ui/error-messages';
 import { notices, showDismissibleNotice } from '../ui/notices';

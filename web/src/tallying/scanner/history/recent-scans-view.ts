@@ -58,7 +58,7 @@ export class RecentScansView {
     this.latestRequest++;
     const request = this.latestRequest;
     try {
-      const scans = await this.session.listRecentScans(this.isExpanded ? maxExpandedScans : 1);
+      const scans = await this.session.history.listRecent(this.isExpanded ? maxExpandedScans : 1);
       if (request !== this.latestRequest) return;
       byId('recent-empty').hidden = scans.length > 0;
       updateRows(

@@ -100,7 +100,7 @@ export class ReviewList {
     if (content === this.lastRenderedJson) return;
     this.lastRenderedJson = content;
     const rows = items.map(async (item) => {
-      const certificate = await this.session.findCertificate(item.certificate);
+      const certificate = await this.session.tickets.findCertificate(item.certificate);
       const row = create(
         'li',
         'review-item',
@@ -113,7 +113,7 @@ export class ReviewList {
         create('p', '', this.describeItem(item, certificate)),
         button('button button-quiet', L('Mark as resolved'), () => {
           byId('review-close').focus();
-          void this.session.markResolved(item.record);
+          void this.session.history.markResolved(item.record);
         }),
       );
       row.dataset.kind = item.kind;

@@ -55,7 +55,7 @@ export class ZoneSwitch {
     // A ticket that is waiting for its answer was presented in the previous zone.
     await this.waitForScans();
     this.expectedZone = zone;
-    this.session.switchZone(zone);
+    this.session.configuration.switchZone(zone);
     notices.hide('zone');
     this.onSwitched();
   }

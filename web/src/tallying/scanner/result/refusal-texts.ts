@@ -11,7 +11,7 @@ import {
   type Ticket,
   type TimeWindow,
 } from '../../admission/rules';
-import type { FullSession } from '../../api/reader-api';
+import type { FullSession } from '../../api/walk-in-requests';
 import { isPermit } from './permit-ticket';
 import type { RejectionReason } from '../evaluation/scan-result';
 import { formatEnd, formatTime } from '../ui/time-format';

@@ -53,7 +53,7 @@ export class RollList {
     private readonly list: HTMLElement,
     private readonly session: Pick<
       ReaderSession,
-      'reader' | 'now' | 'direction' | 'hasDeviceFault' | 'findCertificate'
+      'reader' | 'now' | 'direction' | 'hasDeviceFault' | 'tickets'
     >,
     private readonly actions: RollActions,
   ) {}
@@ -200,7 +200,7 @@ export class RollList {
 
   private async tick(certificate: string, direction: Direction): Promise<void> {
     // The ticket may have changed since its row was created, for example by a note.
-    const current = await this.session.findCertificate(certificate);
+    const current = await this.session.tickets.findCertificate(certificate);
     if (!current || !this.actions.tick(current, direction)) return;
     this.awaitingAnswer.add(certificate);
     this.render(certificate);

@@ -3,32 +3,17 @@
  * including those of linked phones. It works in short steps, and takes none while a scan is being answered.
  */
 import { fold } from '../../admission/fold';
-import {
-  createRollRule,
-  findLastSeen,
-  getSurnameKey,
-  toStay,
-  type RollState,
-  type Stay,
-} from '../../admission/roll';
+import { createRollRule, findLastSeen, getSurnameKey, toStay, type RollState, type Stay } from '../../admission/roll';
 import type { Ticket } from '../../admission/rules';
-import type {
-  ActorsDb,
-  SnapshotPage,
-  StoredCertificate,
-  StoredReader,
-  TallyRecord,
-} from '../../storage/database';
-import { asString, type JsonObject } from '../../common/json';
-import { parseCertificateState } from '../../api/reader-api';
+import { readHolder } from '../../certificates/ticket-holder';
 import { yieldThread, yieldToScans } from '../../common/scan-priority';
-import { parseEvent } from '../../snapshot/format';
+import { toAdmissionEvents } from '../../scans/records';
+import { mergeHistories } from '../../scans/visits';
+import { parseTicketLine } from '../../snapshot/format';
 import type { Snapshot } from '../../snapshot/snapshot';
 import { loadSnapshot } from '../../snapshot/storage';
 import { mergeWithSnapshot, readStoredCertificates } from '../../storage/certificates';
-import { toAdmissionEvents } from '../../scans/records';
-import { mergeHistories } from '../../scans/visits';
-import { readHolder } from '../../certificates/ticket-holder';
+import type { ActorsDb, SnapshotPage, StoredCertificate, StoredReader, TallyRecord } from '../../storage/database';
 import { DetailCollector, isSameDetail, listDetails, type Detail } from './roll-details';
 
 /** Selects the attendees to list. The counts cover every state and ticket type. */
@@ -154,13 +139,8 @@ async function parsePages(
 }
 
 function parseLine(reader: StoredReader, { header }: Snapshot, line: string): RollEntry {
-  const tab = line.indexOf('\t');
-  const owner = { certificate: line.slice(0, tab), campaign: reader.campaign.slug };
-  const ticket = JSON.parse(line.slice(tab + 1)) as JsonObject;
-  const events = (ticket.events ?? []) as unknown[][];
-  const records = events.map((event) => parseEvent(event, header!, owner));
-  const stays = computeStays(reader, records);
-  return createEntry(owner.certificate, parseCertificateState(ticket), asString(ticket.replacedBy), stays);
+  const { certificate, state, replacedBy, records } = parseTicketLine(line, header!, reader.campaign.slug);
+  return createEntry(certificate, state, replacedBy, computeStays(reader, records));
 }
 
 async function readChangedEntries(

@@ -1,4 +1,4 @@
-import { isResponseOverdue } from '../../api/reader-api';
+import { isResponseOverdue } from '../../api/request';
 import type { SyncResult } from '../../sync/sync';
 
 /** Whether the API is reachable. `slow` means that a response is overdue, or that the last one was unusable. */

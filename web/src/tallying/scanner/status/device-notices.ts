@@ -1,5 +1,5 @@
 import { L } from '../../../shared/i18n';
-import type { FullSession } from '../../api/reader-api';
+import type { FullSession } from '../../api/walk-in-requests';
 import { isClockDoubt } from '../session/device-clock';
 import { describeClockDoubt, describeFullStorage, describeLimitsOfFullStorage } from '../result/fault-texts';
 import { notices, showDismissibleNotice } from '../ui/notices';

@@ -97,11 +97,11 @@ export class OccupancyView {
   /** Shows the list of other readers from the cache at once, then updates it from the API. */
   private async refreshReaders(): Promise<void> {
     await this.renderReaders();
-    if (await this.session.refreshReadersLastSeen()) await this.renderReaders();
+    if (await this.session.readers.refreshLastSeen()) await this.renderReaders();
   }
 
   private async renderReaders(): Promise<void> {
-    const readers = await this.session.listOtherReaders();
+    const readers = await this.session.readers.listOthers();
     const getAge = (time: number) => Math.max(0, this.session.now - time);
     const rows = readers.flatMap(({ name, at, scan }) => {
       const contact = L('Last contact {ago}', { ago: formatAgo(getAge(at)) });
