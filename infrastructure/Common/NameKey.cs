@@ -4,7 +4,8 @@ namespace Actors;
 
 /// <summary>
 /// Normalizes names and labels for comparison. Only letters and digits count. Case, accents and Unicode composition
-/// are ignored. <c>web/src/tallying/certificates/names.ts</c> has the same logic, and both are tested against <c>tests/names.json</c>.
+/// are ignored. <c>web/src/tallying/certificates/names.ts</c> has the same logic, and both are tested against
+/// <c>tests/names.json</c>.
 /// </summary>
 /// <remarks><see cref="string.Normalize()"/> is not used because it does not decompose text without ICU.</remarks>
 public static class NameKey

@@ -33,7 +33,9 @@ public static class TextRules
     public static bool IsValidName(string? text) =>
         text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsSingleLine(text);
 
-    /// <summary>Returns whether the text shows anything. <c>web/src/tallying/certificates/names.ts</c> has the same rule.</summary>
+    /// <summary>
+    /// Returns whether the text shows anything. <c>web/src/tallying/certificates/names.ts</c> has the same rule.
+    /// </summary>
     public static bool HasVisibleCharacter(string text) => text.EnumerateRunes().Any(IsVisible);
 
     /// <summary>Returns whether the text is free of control characters.</summary>

@@ -4,8 +4,8 @@ namespace Actors.Localization;
 
 /// <summary>Keeps the parts of a text in order when it mixes both writing directions.</summary>
 /// <remarks>
-/// <c>web/src/shared/i18n/bidi.ts</c> does the same for the pages' scripts. Unicode isolates work alike in pages, plain text
-/// and PDFs, so translations need no markup. A user can copy them with a value, so code that reads such input must
+/// <c>web/src/shared/i18n/bidi.ts</c> does the same for the pages' scripts. Unicode isolates work alike in pages, plain
+/// text and PDFs, so translations need no markup. A user can copy them with a value, so code that reads such input must
 /// remove them. API errors and exports have none, because programs compare their texts.
 /// </remarks>
 public static partial class BidiText

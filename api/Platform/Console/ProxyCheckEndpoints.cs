@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.StaffConsole;
 
 /// <summary>
-/// The endpoints with which <c>web/src/platform/console/proxy-check.ts</c> tests the reverse proxy. They do not use Blazor,
-/// because a faulty proxy keeps it from starting.
+/// The endpoints with which <c>web/src/platform/console/proxy-check.ts</c> tests the reverse proxy. They do not use
+/// Blazor, because a faulty proxy keeps it from starting.
 /// </summary>
 internal static class ProxyCheckEndpoints
 {

@@ -2,7 +2,9 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Pages;
 
-/// <summary>Chooses the language of a response. web/src/shared/i18n/preference.ts applies the same rule in the browser.</summary>
+/// <summary>
+/// Chooses the language of a response. web/src/shared/i18n/preference.ts applies the same rule in the browser.
+/// </summary>
 /// <remarks>
 /// The preferences are, in order: the <c>language</c> query parameter, the cookie with the user's last selection, and
 /// the <c>Accept-Language</c> header. The first available language is used. If none is available, English is used.

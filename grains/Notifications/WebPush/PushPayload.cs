@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Notifications;
 
-/// <summary>Builds the JSON payloads that the service worker receives (web/src/notifications/service-worker/push.ts).</summary>
+/// <summary>
+/// Builds the JSON payloads that the service worker receives (web/src/notifications/service-worker/push.ts).
+/// </summary>
 internal static class PushPayload
 {
     /// <summary>

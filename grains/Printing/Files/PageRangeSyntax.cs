@@ -3,8 +3,8 @@ namespace Actors.Printing;
 /// <summary>Reads and writes a comma-separated list of page numbers and ranges, such as <c>1-5, 8</c>.</summary>
 /// <remarks>
 /// White space may surround a number, but not split it: <c>1 2</c> is refused, because it could mean one page or two.
-/// The web pages have the same grammar in <c>web/src/printing/common/page-ranges.ts</c>. Both implementations run the cases in
-/// <c>tests/page-ranges/cases.json</c>.
+/// The web pages have the same grammar in <c>web/src/printing/common/page-ranges.ts</c>. Both implementations run the
+/// cases in <c>tests/page-ranges/cases.json</c>.
 /// </remarks>
 internal static class PageRangeSyntax
 {

@@ -4,7 +4,9 @@ namespace Actors.Storage;
 /// The rule of all searches by name: each typed word occurs in one of a record's values, in any order. Case, accents,
 /// punctuation and the spelling of umlauts do not count.
 /// </summary>
-/// <remarks>Scanners use <c>web/src/tallying/certificates/name-query.ts</c>. Both run <c>tests/search/cases.json</c>.</remarks>
+/// <remarks>
+/// Scanners use <c>web/src/tallying/certificates/name-query.ts</c>. Both run <c>tests/search/cases.json</c>.
+/// </remarks>
 public sealed class NameQuery
 {
     /// <summary>How many words of a search are used. Further words are ignored.</summary>

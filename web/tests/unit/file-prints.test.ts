@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { canReport, FilePrints } from '../../src/printing/print-page/files/file-prints';
-import type { PrintContext } from '../../src/printing/print-page/files/file-upload';
+import type { PrintContext } from '../../src/printing/print-page/print-context';
 import { describePrint } from '../../src/printing/print-page/files/job-status';
 import type { FilePrint } from '../../src/printing/print-page/api/print-api';
 import type { PrintJob } from '../../src/printing/common/jobs';

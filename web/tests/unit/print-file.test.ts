@@ -9,7 +9,8 @@ import {
   saveOwner,
   loadOwner,
 } from '../../src/printing/print-page/storage/device-storage';
-import { FileUpload, type PrintContext } from '../../src/printing/print-page/files/file-upload';
+import { FileUpload } from '../../src/printing/print-page/files/file-upload';
+import type { PrintContext } from '../../src/printing/print-page/print-context';
 import type { ApiResult } from '../../src/shared/network/http';
 import { clearTabValues, saveVisitorValue } from '../../src/shared/visit/visitor-storage';
 import { FakeStorage } from '../kit/fake-storage';

@@ -52,7 +52,7 @@ function setMainZone(main: object): void {
 
 /** Scans a ticket whose question reaches the API, but whose reply times out. */
 async function scanWithLostReply(): Promise<ScanResult> {
-  const { ask } = session;
+  const { ask } = session.questions;
   session.questions.ask = async (question) => {
     network.fault = 'answer-lost';
     await ask(question);
@@ -580,7 +580,7 @@ describe('ScanQueue', () => {
     const { queue, view, shown, waitForResults } = createQueue();
     queue.enqueueCode(code);
     await waitForResults(1);
-    const { ask } = session;
+    const { ask } = session.questions;
     session.questions.ask = async (question) => {
       await vi.waitUntil(() => view.result === null, { timeout: 30_000 });
       return ask(question);

@@ -3,8 +3,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Actors.Api.StaffConsole.Accounts;
 
 /// <summary>
-/// The pages and forms of staff accounts that handle passwords, passkeys and links. web/src/platform/console/account-forms.ts
-/// posts the forms. They bypass Blazor, which cannot set cookies and would send every keystroke of a password.
+/// The pages and forms of staff accounts that handle passwords, passkeys and links.
+/// web/src/platform/console/account-forms.ts posts the forms. They bypass Blazor, which cannot set cookies and would
+/// send every keystroke of a password.
 /// </summary>
 internal static class AccountEndpoints
 {

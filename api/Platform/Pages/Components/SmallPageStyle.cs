@@ -4,8 +4,8 @@ namespace Actors.Api.Pages;
 internal static class SmallPageStyle
 {
     /// <summary>
-    /// The rules of the style sheet. They follow web/src/shared/styles/page.css, but are inline so that an error page needs no
-    /// other request to be readable.
+    /// The rules of the style sheet. They follow web/src/shared/styles/page.css, but are inline so that an error page
+    /// needs no other request to be readable.
     /// </summary>
     private const string Rules = """
         *{box-sizing:border-box}

@@ -3,7 +3,9 @@ namespace Actors.Tallying.Attendees;
 /// <summary>
 /// The SQL for the group that a head count expects. The query must alias <c>tally_attendee</c> as <c>a</c>.
 /// </summary>
-/// <remarks><see cref="AdmissionState.HasLeftGroup"/> and <c>web/src/tallying/admission/roll.ts</c> have the same rule.</remarks>
+/// <remarks>
+/// <see cref="AdmissionState.HasLeftGroup"/> and <c>web/src/tallying/admission/roll.ts</c> have the same rule.
+/// </remarks>
 internal static class GroupSql
 {
     private const string FromLastEntry =

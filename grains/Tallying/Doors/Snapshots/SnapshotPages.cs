@@ -3,8 +3,8 @@ using System.Numerics;
 namespace Actors.Tallying.Doors;
 
 /// <summary>
-/// Assigns tickets to the pages of a snapshot. <c>web/src/tallying/snapshot/format.ts</c> has the same hash, and both are
-/// tested against <c>tests/snapshot/cases.json</c>.
+/// Assigns tickets to the pages of a snapshot. <c>web/src/tallying/snapshot/format.ts</c> has the same hash, and both
+/// are tested against <c>tests/snapshot/cases.json</c>.
 /// </summary>
 public static class SnapshotPages
 {

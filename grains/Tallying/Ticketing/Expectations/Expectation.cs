@@ -2,8 +2,9 @@ namespace Actors.Tallying.Ticketing;
 
 /// <summary>The one rule for the sessions at which a ticket's holder is expected.</summary>
 /// <remarks>
-/// <see cref="ExpectationSql"/> has the same rule for queries, and <c>web/src/tallying/admission/roll.ts</c> for scanners.
-/// The rolls of both run <c>tests/admission/roll-cases.json</c>, and <c>AttendanceConformance</c> compares all views.
+/// <see cref="ExpectationSql"/> has the same rule for queries, and <c>web/src/tallying/admission/roll.ts</c> for
+/// scanners. The rolls of both run <c>tests/admission/roll-cases.json</c>, and <c>AttendanceConformance</c> compares
+/// all views.
 /// </remarks>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Period">When the ticket counts. It is empty for one that does not count at any time.</param>

@@ -7,7 +7,8 @@ namespace Actors.Tallying.Ticketing;
 /// <param name="Email">The holder's own address, which may be invalid. See also <see cref="GetRecipient"/>.</param>
 /// <param name="LatinName">The spelling in Latin letters that the holder gave for a name in another script.</param>
 /// <remarks>
-/// Scanners read names with <c>web/src/tallying/certificates/ticket-holder.ts</c>. Both run <c>tests/holder/cases.json</c>.
+/// Scanners read names with <c>web/src/tallying/certificates/ticket-holder.ts</c>. Both run
+/// <c>tests/holder/cases.json</c>.
 /// </remarks>
 public sealed record TicketHolder(PersonName Name, string Email, string Company, string LatinName)
 {

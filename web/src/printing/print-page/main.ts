@@ -1,52 +1,38 @@
 import catalogs from 'virtual:catalogs/print';
-import { getDateFormat, getLanguage, joinFacts, L, N } from '../../shared/i18n';
-import { setUpLanguage } from '../../shared/i18n/page';
 import { sealSavedPrintVisitor } from '../../migrations/saved-visitor';
-import { isJobInProgress, type PrintConfiguration } from '../common/jobs';
-import { takeShareTargetFiles } from './storage/share-target';
+import { L } from '../../shared/i18n';
+import { setUpLanguage } from '../../shared/i18n/page';
 import { getApiTime, getUntilSuccessful, request, sleep } from '../../shared/network/http';
-import { byId, create, setPageTitle, setText } from '../../shared/ui/dom';
-import { maxIdleMinutes, maxIdleMs } from '../../shared/visit/idle-watch';
-import { offerInstallWhenAvailable } from '../../shared/browser/install-offer';
 import { OutageNotice } from '../../shared/network/outage-notice';
 import { pollWhileVisible } from '../../shared/network/polling';
+import { byId, setText } from '../../shared/ui/dom';
+import { maxIdleMs } from '../../shared/visit/idle-watch';
 import { Visit } from '../../shared/visit/visit';
-import { showVisit } from '../../shared/visit/visit-view';
-import { isOwnDevice, setOwnDevice } from '../../shared/visit/visitor-storage';
-import {
-  addSavedFile,
-  loadSavedFiles,
-  loadOwner,
-  loadPrinterSecret,
-  saveOwner,
-  takeEarlierValues,
-} from './storage/device-storage';
-import { FileCard } from './files/file-card';
-import { summariseFormats } from './files/format-names';
-import { getAcceptedTypes } from './files/formats';
-import { isGuestKeySaved } from './storage/guest-key';
+import { setOwnDevice } from '../../shared/visit/visitor-storage';
+import { isJobInProgress, type PrintConfiguration } from '../common/jobs';
 import { PrintApi, type FileOwner } from './api/print-api';
+import type { Problem, ProblemKey } from './api/problem-messages';
+import { createProblem, toProblem } from './api/problems';
 import { parseQrTokenFromHash, PrintDialog } from './claim/print-dialog';
+import { claimTerminal, getCurrentClaim, refreshClaimedPrinter, setClaim } from './claim/terminal-claim';
+import { getPrinterOptions, readTerminalPrinter } from './claim/terminal-printer';
+import { FileCard } from './files/file-card';
+import { FileCards } from './files/file-cards';
+import { setUpFilePicker } from './files/file-picker';
+import { FileUpload } from './files/file-upload';
+import type { PrintContext } from './print-context';
+import { setUpInstallableApp, localiseApp } from './installable-app';
 import { stopPrinterNotifications } from './personal-printer/printer-notifications';
 import { PrinterPanel } from './personal-printer/printer-panel';
-import { describeProblem, type Problem, type ProblemKey } from './api/problem-messages';
-import { createProblem, toMegabytes, toProblem } from './api/problems';
-import { FileUpload, type PrintContext } from './files/file-upload';
-import {
-  claimTerminal,
-  getCurrentClaim,
-  hasClaimExpired,
-  refreshClaimedPrinter,
-  setClaim,
-  type TerminalClaim,
-} from './claim/terminal-claim';
-import {
-  describePrinterProblem,
-  getPrinterOptions,
-  listPrinterWarnings,
-  readTerminalPrinter,
-  type TerminalPrinter,
-} from './claim/terminal-printer';
+import { addSavedFile, loadSavedFiles, loadOwner, loadPrinterSecret, saveOwner, takeEarlierValues } from './storage/device-storage';
+import { isGuestKeySaved } from './storage/guest-key';
+import { takeShareTargetFiles } from './storage/share-target';
+import { showClaim } from './views/claim-view';
+import { showDeviceState } from './views/device-view';
+import { showOwner } from './views/owner-view';
+import { showProblem } from './views/problem-view';
+import { showProgress } from './views/progress-view';
+import { showSelectedFiles, listSelectionWarnings } from './views/selection-view';
 
 const retryDelayMs = 5_000;
 const configurationUrl = '/api/print/configuration';
@@ -55,7 +41,8 @@ const printerPollMs = 5_000;
 /** How long an outage may delay "Clear my details". */
 const maxUnsubscribeMs = 3_000;
 
-const visit = new Visit({ hasVisitor, isBusy: isUploading, onCheck: showDevice });
+const fileCards = new FileCards();
+const visit = new Visit({ hasVisitor, isBusy: () => fileCards.isUploading, onCheck: showDevice });
 const sealing = sealSavedPrintVisitor();
 /** The number of the sample member, who is never saved: later files on this device are real ones. */
 const sampleNumber = /^#sample=(SAMPLE-\w+)$/.exec(location.hash)?.[1];
@@ -63,10 +50,6 @@ let owner = sampleNumber ? { surname: 'SAMPLE', number: sampleNumber } : loadOwn
 /** Whether the form for members is shown although guests may print. */
 let isOwnerRequested = false;
 let printConfiguration: PrintConfiguration | null = null;
-let cards: readonly FileCard[] = [];
-/** The upload queue. Uploads run one at a time, so that the first file is ready sooner. */
-let uploadQueue: Promise<void> = Promise.resolve();
-let claimTimer = 0;
 let printerPanel: PrinterPanel | null = null;
 let printDialog: PrintDialog | null = null;
 /** Whether the last request to print got no answer, so that only the files' states can tell what became of it. */
@@ -82,28 +65,11 @@ const isGuest = (): boolean => getGuestSheets() !== null && owner === null && !i
 
 function hasVisitor(): boolean {
   const hasTyped = getInput('surname').value !== '' || getInput('number').value !== '';
-  return hasTyped || owner !== null || cards.length > 0 || printerPanel?.hasPrinter === true;
-}
-
-function isUploading(): boolean {
-  return cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
+  return hasTyped || owner !== null || fileCards.cards.length > 0 || printerPanel?.hasPrinter === true;
 }
 
 function showDevice(): void {
-  const help = N(
-    'Otherwise, this page forgets your details and PINs when you close it, or after {count} minute without use.',
-    'Otherwise, this page forgets your details and PINs when you close it, or after {count} minutes without use.',
-    maxIdleMinutes,
-  );
-  showVisit(visit, hasVisitor(), help);
-  byId('forgotten').hidden = !visit.followsExpiry || hasVisitor();
-  const isOwn = isOwnDevice();
-  setText(
-    byId('keep-pin'),
-    isOwn ? L('Take your phone, or write down your PIN.') : L('Write down your PIN first.'),
-  );
-  // Notifications would go on after the visit.
-  byId('printer-notify').hidden = !isOwn;
+  showDeviceState(visit, hasVisitor());
 }
 
 function changeDevice(isOwn: boolean): void {
@@ -149,71 +115,15 @@ function show(): void {
   showDevice();
   showOwnerAndLimits();
   printerPanel?.show();
-  showClaim();
-  for (const card of cards) card.show();
+  showClaim(show);
+  showProgress(fileCards.cards);
+  for (const card of fileCards.cards) card.show();
   showSelection();
 }
 
 function showOwnerAndLimits(): void {
-  if (printConfiguration) setText(byId('limits'), describeLimits(printConfiguration));
-  const guestSheets = getGuestSheets();
-  const isKnown = owner !== null || isGuest();
-  // Wait for the configuration, so that a guest never sees the form.
-  byId('owner').hidden = isKnown || printConfiguration === null;
-  byId('known-owner').hidden = !isKnown;
-  byId('as-guest').hidden = guestSheets === null;
-  byId('as-member').hidden = !isGuest();
-  if (owner && owner.number === sampleNumber)
-    setText(byId('owner-name'), L('Sample member · prints only at the sample terminal'));
-  else if (owner) setText(byId('owner-name'), joinFacts(owner.surname, owner.number));
-  else if (guestSheets !== null)
-    setText(
-      byId('owner-name'),
-      N('Guest · {count} sheet a day', 'Guest · {count} sheets a day', guestSheets),
-    );
-}
-
-function describeLimits(configuration: PrintConfiguration): string {
-  const formats = summariseFormats(configuration.formats);
-  const size = toMegabytes(configuration.maxSize);
-  const dailySheets = isGuest() ? getGuestSheets() : null;
-  return N(
-    '{formats}: up to {size} MB and {count} sheet',
-    '{formats}: up to {size} MB and {count} sheets',
-    Math.min(configuration.maxSheets, dailySheets ?? Infinity),
-    { formats, size },
-  );
-}
-
-function describeClaim({ terminalName, expiresAt }: TerminalClaim): string {
-  const time = getDateFormat({ timeStyle: 'short' }).format(new Date(expiresAt));
-  if (!terminalName)
-    return L('Connected to the print terminal. Choose your files and select “Print now” by {time}.', {
-      time,
-    });
-  return L('Connected to {terminal}. Choose your files and select “Print now” by {time}.', {
-    terminal: terminalName,
-    time,
-  });
-}
-
-function showClaim(): void {
-  const claim = getCurrentClaim();
-  byId('linked').hidden = claim === null && !hasClaimExpired();
-  showProgress();
-  window.clearTimeout(claimTimer);
-  if (!claim)
-    return setText(
-      byId('linked'),
-      L('The connection to the terminal has expired. Scan the code now shown on the terminal.'),
-    );
-  setText(byId('linked'), describeClaim(claim));
-  claimTimer = window.setTimeout(show, claim.expiresAt - Date.now());
-}
-
-function showProblem(id: string, shown: Problem | null): void {
-  setText(byId(id), describeProblem(shown));
-  byId(id).classList.toggle('is-unconfirmed', shown?.key === 'print-unconfirmed');
+  const isSample = owner !== null && owner.number === sampleNumber;
+  showOwner({ configuration: printConfiguration, owner, isGuest: isGuest(), isSample });
 }
 
 async function claimTerminalFromLink(context: PrintContext): Promise<void> {
@@ -227,70 +137,24 @@ async function pollTerminal(): Promise<void> {
   if (getCurrentClaim()) {
     await refreshClaimedPrinter();
     show();
-  } else if (notice.outage !== null && !cards.some(({ file }) => file.phase === 'ready')) {
+  } else if (notice.outage !== null && !fileCards.cards.some(({ file }) => file.phase === 'ready')) {
     // The claim or the file whose poll failed is gone, so no other request would end the notice.
     await request(configurationUrl, { isPoll: true });
   }
 }
 
-function getSelectedFiles(): readonly FileUpload[] {
-  return cards.map(({ file }) => file).filter((file) => file.isSelected && file.isPrintable);
-}
-
-/** Leads from choosing a file to collecting its printout. */
-function showProgress(): void {
-  const hasFiles = cards.length > 0;
-  const isReady = cards.some((card) => card.isReadyToPrint);
-  const title = isReady ? L('Ready to print') : L('Print a document');
-  setText(byId('title'), title);
-  setPageTitle(title);
-  byId('introduction').hidden = hasFiles;
-  // A user who has scanned a terminal's QR code is already there, and only needs to select "Print now".
-  byId('next').hidden = !isReady || getCurrentClaim() !== null;
-  byId('drop').classList.toggle('is-compact', hasFiles);
-  byId('pick').classList.toggle('button-primary', !hasFiles);
-  byId('pick').classList.toggle('button-quiet', hasFiles);
-  setText(byId('pick-label'), hasFiles ? L('Add a file') : L('Choose files'));
-}
-
 function showSelection(): void {
-  const files = getSelectedFiles();
-  byId('selection').hidden = files.length === 0;
+  const files = fileCards.selectedFiles;
   // A file is unselected when its job appears.
   if (isPrintUnconfirmed && files.length === 0) {
     isPrintUnconfirmed = false;
     showProblem('selection-problem', null);
     printDialog?.close();
     setClaim(null);
-    showClaim();
+    showClaim(show);
+    showProgress(fileCards.cards);
   }
-  const sheets = files.reduce((sum, file) => sum + (file.sheetCount ?? 0), 0);
-  const lines = [N('{count} file', '{count} files', files.length)];
-  // The sum must not include options that are invalid or not stored.
-  if (files.every((file) => file.optionsState === 'saved' && file.sheetCount !== null))
-    lines.push(N('{count} sheet', '{count} sheets', sheets));
-  else if (files.some((file) => file.optionsState === 'unsaved')) lines.push(L('Not saved yet'));
-  else if (files.some((file) => file.optionsState === 'saving')) lines.push(L('Saving…'));
-  setText(byId('selection-words'), lines.join('\n'));
-  showPrinterWarnings(files.length > 0);
-}
-
-function listSelectionWarnings(printer: TerminalPrinter): string[] {
-  const chosen = getSelectedFiles().map((file) => file.options);
-  return printConfiguration ? listPrinterWarnings(printer, chosen, printConfiguration.options) : [];
-}
-
-/** Warns next to "Print now". Until that button appears, a fault is shown below the terminal's name. */
-function showPrinterWarnings(hasSelection: boolean): void {
-  const printer = getCurrentClaim()?.printer;
-  const warnings = {
-    'selection-warning': printer && hasSelection ? listSelectionWarnings(printer).join('\n') : '',
-    'terminal-warning': printer && !hasSelection ? describePrinterProblem(printer) : '',
-  };
-  for (const [id, warning] of Object.entries(warnings)) {
-    setText(byId(id), warning);
-    byId(id).hidden = warning === '';
-  }
+  showSelectedFiles(files, printConfiguration);
 }
 
 function readOwnerForm(): FileOwner | null {
@@ -310,7 +174,7 @@ function createPrintContext(configuration: PrintConfiguration): PrintContext {
       if (known.number !== sampleNumber && !saveOwner(known)) byId('no-storage').hidden = false;
       setText(byId('owner-problem'), '');
       show();
-      retryUploads('not-a-member', 'owner-missing');
+      fileCards.retryUploads('not-a-member', 'owner-missing');
     },
     isPageHidden: () => document.hidden,
     getOfferedOptions: () => {
@@ -321,19 +185,16 @@ function createPrintContext(configuration: PrintConfiguration): PrintContext {
 }
 
 function addCard(file: FileUpload, isNew: boolean): void {
-  const card = new FileCard(file, () => enqueueUpload(file));
+  const card = new FileCard(file, () => fileCards.enqueueUpload(file));
   let { phase } = file;
   file.onChange = () => {
-    if (file.phase === 'removed') {
-      card.close();
-      cards = cards.filter((other) => other !== card);
-    }
+    if (file.phase === 'removed') fileCards.remove(card);
     if (file.problem?.key === 'not-a-member') promptForOwner('not-a-member');
     if (file.problem?.key === 'owner-missing' && isGuest()) promptForOwner('owner-missing');
     if (!isGuestKeySaved() || file.isPinUnsaved) byId('no-storage').hidden = false;
     card.show();
     showOwnerAndLimits();
-    showProgress();
+    showProgress(fileCards.cards);
     showSelection();
     // Scroll to the card when the upload moves to its next step. On a small screen, the PIN or error would
     // otherwise be out of view.
@@ -341,9 +202,7 @@ function addCard(file: FileUpload, isNew: boolean): void {
     else if (file.problem?.key === 'not-a-member') byId('owner-problem').scrollIntoView({ block: 'nearest' });
     phase = file.phase;
   };
-  cards = isNew ? [card, ...cards] : [...cards, card];
-  if (isNew) byId('files').prepend(card.element);
-  else byId('files').append(card.element);
+  fileCards.add(card, isNew);
 }
 
 /** Shows the form for the member's surname and number, with a message that says why they are needed. */
@@ -358,29 +217,12 @@ function promptForOwner(reason: ProblemKey): void {
   show();
 }
 
-function enqueueUpload(file: FileUpload): void {
-  uploadQueue = uploadQueue.then(() => file.upload());
-}
-
-/** Retries the uploads that failed for one of these reasons. They wait their turn in the upload queue. */
-function retryUploads(...reasons: readonly ProblemKey[]): void {
-  uploadQueue = uploadQueue.then(async () => {
-    for (const { file } of cards) {
-      if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
-      await file.upload();
-      // Stop if the API still rejects the surname and number. Each further upload would count as another
-      // wrong guess.
-      if (file.problem?.key === 'not-a-member') return;
-    }
-  });
-}
-
 function addFiles(context: PrintContext, files: readonly File[]): void {
   if (files.length === 0) return;
   for (const chosen of files) {
     const file = new FileUpload(context, chosen.name, chosen);
     addCard(file, true);
-    enqueueUpload(file);
+    fileCards.enqueueUpload(file);
   }
   if (!context.getOwner() && !isGuest()) {
     promptForOwner('owner-missing');
@@ -390,7 +232,7 @@ function addFiles(context: PrintContext, files: readonly File[]): void {
 }
 
 async function printSelectedFiles(context: PrintContext, code: string): Promise<Problem | null> {
-  const files = getSelectedFiles();
+  const files = fileCards.selectedFiles;
   if (files.length > maxFilesPerJob) return createProblem('too-many-files', { files: maxFilesPerJob });
   for (const file of files) {
     if (!(await file.saveOptions())) return file.optionsProblem;
@@ -419,7 +261,8 @@ async function printSelectedFiles(context: PrintContext, code: string): Promise<
 async function printOrWarn(context: PrintContext, code: string): Promise<Problem | null> {
   const printer = await readTerminalPrinter(code);
   if (printer.kind !== 'ok') return toProblem('claim', printer, context.configuration);
-  if (listSelectionWarnings(printer.value).length === 0) return printSelectedFiles(context, code);
+  const warnings = listSelectionWarnings(printer.value, fileCards.selectedFiles, printConfiguration);
+  if (warnings.length === 0) return printSelectedFiles(context, code);
   const refused = toProblem('claim', await claimTerminal(code), context.configuration);
   show();
   return refused;
@@ -441,20 +284,13 @@ async function printNow(context: PrintContext, dialog: PrintDialog): Promise<voi
 function addEventListeners(context: PrintContext): void {
   const dialog = new PrintDialog(context.configuration.qrTokenPrefix, (code) => printOrWarn(context, code));
   printDialog = dialog;
-  const picker = getInput('picker');
-  picker.accept = getAcceptedTypes(context.configuration.formats).join();
-  picker.disabled = false;
-  picker.addEventListener('change', () => {
-    addFiles(context, [...(picker.files ?? [])]);
-    // Reset the picker, so that the same file can be selected again.
-    picker.value = '';
-  });
+  setUpFilePicker(context.configuration.formats, (files) => addFiles(context, files));
   byId('owner').addEventListener('change', () => {
     const member = readOwnerForm();
     if (!member) return;
     void recoverEarlierValues(context, member);
     setText(byId('owner-problem'), '');
-    retryUploads('not-a-member', 'owner-missing');
+    fileCards.retryUploads('not-a-member', 'owner-missing');
   });
   byId('as-member').addEventListener('click', () => {
     isOwnerRequested = true;
@@ -466,43 +302,22 @@ function addEventListeners(context: PrintContext): void {
     byId<HTMLFormElement>('owner').reset();
     showProblem('owner-problem', null);
     show();
-    retryUploads('not-a-member', 'owner-missing');
-  });
-  const page = document.body;
-  page.addEventListener('dragover', (event) => {
-    event.preventDefault();
-    page.classList.add('is-dragging');
-  });
-  page.addEventListener('dragleave', (event) => {
-    if (event.relatedTarget === null) page.classList.remove('is-dragging');
-  });
-  page.addEventListener('drop', (event) => {
-    event.preventDefault();
-    page.classList.remove('is-dragging');
-    addFiles(context, [...(event.dataTransfer?.files ?? [])]);
+    fileCards.retryUploads('not-a-member', 'owner-missing');
   });
   byId('print-now').addEventListener('click', () => void printNow(context, dialog));
   for (const event of ['hashchange', 'online'])
     window.addEventListener(event, () => void claimTerminalFromLink(context));
-  window.addEventListener('online', () => retryUploads('outage', 'options-unconfirmed'));
+  window.addEventListener('online', () => fileCards.retryUploads('outage', 'options-unconfirmed'));
   window.addEventListener('beforeunload', (event) => {
-    if (isUploading() && !visit.hasEnded) event.preventDefault();
+    if (fileCards.isUploading && !visit.hasEnded) event.preventDefault();
   });
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden) flushOptions();
-    else void refreshAllFiles();
+    if (document.hidden) fileCards.flushOptions();
+    else void fileCards.refreshAll();
   });
   // Safari can close a page without hiding it first.
-  window.addEventListener('pagehide', flushOptions);
-  window.addEventListener('online', flushOptions);
-}
-
-function flushOptions(): void {
-  for (const { file } of cards) file.flushOptions();
-}
-
-async function refreshAllFiles(): Promise<void> {
-  for (const { file } of cards) await file.refresh();
+  window.addEventListener('pagehide', () => fileCards.flushOptions());
+  window.addEventListener('online', () => fileCards.flushOptions());
 }
 
 function addExistingFile(context: PrintContext, { pin, name }: { pin: string; name: string }): void {
@@ -537,29 +352,7 @@ async function initialise(): Promise<void> {
   addFiles(context, await takeShareTargetFiles(maxIdleMs).catch(() => []));
   if (location.hash === '#share-lost')
     setText(byId('page-problem'), L('The shared file could not be received. Choose it here instead.'));
-  await refreshAllFiles();
-}
-
-/** Makes the page installable and registers the service worker that receives shared files. */
-async function setUpInstallableApp(): Promise<void> {
-  offerInstallWhenAvailable('actors.print.install-later', {
-    show(install, later) {
-      byId('install-now').onclick = install;
-      byId('install-later').onclick = later;
-      byId('install').hidden = false;
-    },
-    hide: () => (byId('install').hidden = true),
-  });
-  // Use a separate service worker. The main one (/sw.js) would download all of the reader page's files.
-  await navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' });
-}
-
-/** Sets the manifest, so that the app is installed under its localised name. */
-function localiseApp(): void {
-  const link = document.querySelector<HTMLLinkElement>('link[rel=manifest]') ?? create('link', '');
-  link.rel = 'manifest';
-  link.href = `/print.${getLanguage()}.webmanifest`;
-  document.head.append(link);
+  await fileCards.refreshAll();
 }
 
 function onLanguageChanged(): void {

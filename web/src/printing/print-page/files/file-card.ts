@@ -270,7 +270,8 @@ export class FileCard {
   }
 
   private describePhase(): string {
-    const { phase, progress, needsApproval, format, releasedSheets } = this.file;
+    const { phase, progress, needsApproval, format } = this.file;
+    const { releasedSheets } = this.file.allowance;
     const { isAvailable: hasPreview } = this.preview;
     if (needsApproval) return this.isExpanded && hasPreview ? L('This is how it will look on A4.') : '';
     if (releasedSheets > 0)
@@ -287,13 +288,13 @@ export class FileCard {
   }
 
   private describeValidity(): string {
-    const { expiresAt, memberSheetsLeft: sheets, isLimitDaily } = this.file;
+    const { expiresAt, memberSheetsLeft: sheets, allowance } = this.file;
     if (this.file.optionsState === 'saving') return L('Saving…');
     if (expiresAt === null) return '';
     if (expiresAt <= getApiTime()) return L('This file has expired.');
     const expiry = L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
     if (sheets === null) return expiry;
-    const left = isLimitDaily
+    const left = allowance.isDaily
       ? L('Sheets left today: {sheets}', { sheets })
       : L('Sheets left this month: {sheets}', { sheets });
     return `${expiry} · ${left}`;

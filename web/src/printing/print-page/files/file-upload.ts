@@ -1,34 +1,18 @@
-import {
-  isJobInProgress,
-  type OfferedOptions,
-  type PrintJob,
-  type PrintConfiguration,
-} from '../../common/jobs';
-import { expandPageRange, countSheets, type PrintOptions } from '../../common/pages';
 import { getApiTime, type ApiResult } from '../../../shared/network/http';
 import { findOutage } from '../../../shared/network/outage';
+import { isJobInProgress, type OfferedOptions, type PrintJob } from '../../common/jobs';
+import { expandPageRange, countSheets, type PrintOptions } from '../../common/pages';
+import { isFileAlreadyUploaded, type FileOwner, type PrintFile } from '../api/print-api';
+import type { Problem, ProblemKey } from '../api/problem-messages';
+import { createProblem, toProblem, type PrintOperation } from '../api/problems';
+import type { PrintContext } from '../print-context';
 import { removeSavedFile, addSavedFile, type SavedFile } from '../storage/device-storage';
+import { FileAllowance } from './file-allowance';
 import { FileOptions, type OptionsChange } from './file-options';
 import { FilePrints, type ListedPrint } from './file-prints';
-import { allFormats, detectFormat, isPhoto, sniffPhotoFormat } from './formats';
+import { validateFile, validateOptions, hasValidCopies } from './file-validation';
+import { detectFormat, sniffPhotoFormat } from './formats';
 import { isRefused } from './job-status';
-import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from '../api/print-api';
-import type { Problem, ProblemKey } from '../api/problem-messages';
-import { createProblem, getLimitMessageValues, toProblem, type PrintOperation } from '../api/problems';
-
-/** The services shared by all files on the page. */
-export interface PrintContext {
-  readonly api: PrintApi;
-  readonly configuration: PrintConfiguration;
-  getOwner(): FileOwner | null;
-  /** Whether new files are sent as a guest, without an owner. */
-  isGuest(): boolean;
-  /** Called when the API has confirmed that the owner is a member. */
-  onOwnerAccepted(owner: FileOwner): void;
-  isPageHidden(): boolean;
-  /** Returns what the claimed terminal can do or, if there is none, what any terminal can do. */
-  getOfferedOptions(): OfferedOptions;
-}
 
 export type UploadPhase = 'waiting' | 'sending' | 'checking' | 'refused' | 'ready' | 'removed';
 
@@ -76,21 +60,14 @@ export class FileUpload {
   fill = false;
   /** The name under which the API stores the content. */
   storedName: string | null = null;
-  /** The sheets that staff allow this file to print beyond the limit. */
-  releasedSheets = 0;
-  isLimitDaily = false;
   /** Whether the device could not store the PIN, so that it is lost when the page is closed. */
   isPinUnsaved = false;
   /** The job that the file had when it was sent again. Its result says nothing about the new print. */
   supersededJobId: string | null = null;
   readonly prints: FilePrints;
+  readonly allowance = new FileAllowance();
   onChange: () => void = () => undefined;
   private pageCount = 0;
-  /** Whether the sender is a member whose limit is 0, and who has no added sheets. */
-  private isBlocked = false;
-  /** Why the sender may not print at all, whatever sheets are left. */
-  private senderRefusal: Problem | null = null;
-  private sheetsLeft: number | null = null;
   /** Whether the upload has ended, and the API has yet to say whether its sender may print it. */
   private isAwaitingAllowance = false;
   private sniffedFormat: string | null = null;
@@ -180,7 +157,7 @@ export class FileUpload {
     // The page may have loaded before the maximum was lowered.
     if (job.reason === 'too-many-sheets')
       return sheets < (job.refunded ?? 0) && sheets <= this.context.configuration.maxSheets;
-    return this.sheetsLeft === null || sheets - this.releasedSheets <= this.sheetsLeft;
+    return this.allowance.covers(sheets);
   }
 
   /** Whether the page offers to print the file, with its PIN or with "Print now". */
@@ -193,9 +170,9 @@ export class FileUpload {
   /** Why a terminal would refuse the file now, or null. The page then does not call it ready. */
   get refusal(): Problem | null {
     if (this.hasExpired) return this.isUnprinted ? createProblem('expired') : null;
-    if (this.senderRefusal && this.isGuestFile && this.context.getOwner())
+    if (this.allowance.senderRefusal && this.isGuestFile && this.context.getOwner())
       return createProblem('sent-as-guest');
-    return this.senderRefusal ?? this.guestLimitWarning ?? this.quotaWarning;
+    return this.allowance.senderRefusal ?? this.guestLimitWarning ?? this.quotaWarning;
   }
 
   /** Whether there are no pages or sides to choose. A page range that is already set stays editable. */
@@ -212,14 +189,7 @@ export class FileUpload {
   /** The validation error of the print options, or null if they are valid. */
   get optionsError(): Problem | null {
     const { maxSheets } = this.context.configuration;
-    if (!this.hasValidCopies()) return createProblem('copies-form', { sheets: maxSheets });
-    const numbers = expandPageRange(this.options.pages, this.pageCount);
-    if (numbers === 'form') return createProblem('pages-form');
-    // The page count is unknown until the file is uploaded. Until then, accept any page number.
-    if (numbers === 'beyond' && this.pageCount > 0) return createProblem('beyond', { pages: this.pageCount });
-    return (this.sheetCount ?? 0) > maxSheets
-      ? createProblem('too-many-sheets', { sheets: maxSheets })
-      : null;
+    return validateOptions(this.options, this.pageCount, this.sheetCount, maxSheets);
   }
 
   /** A warning that a guest's file needs more sheets than a whole day allows, or null. */
@@ -233,24 +203,21 @@ export class FileUpload {
 
   /** The sheets that the member has left. Null for a guest, a member who may not print, or no limit. */
   get memberSheetsLeft(): number | null {
-    return this.isGuestFile || this.isBlocked || this.senderRefusal ? null : this.sheetsLeft;
+    const { isBlocked, senderRefusal, sheetsLeft } = this.allowance;
+    return this.isGuestFile || isBlocked || senderRefusal ? null : sheetsLeft;
   }
 
   /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
   get quotaWarning(): Problem | null {
-    const { sheetsLeft } = this;
-    const isToBePrinted = this.isSelected || this.isUnprinted;
-    if (!isToBePrinted || sheetsLeft === null || this.countedSheets <= sheetsLeft) return null;
-    if (this.releasedSheets > 0)
-      return createProblem('released-quota', { sheets: Math.max(0, sheetsLeft) + this.releasedSheets });
-    if (this.isBlocked) return createProblem('blocked');
-    if (!this.isGuestFile) return createProblem(this.isLimitDaily ? 'daily-quota' : 'quota', { sheetsLeft });
-    return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-quota', { sheetsLeft });
+    if (!this.isSelected && !this.isUnprinted) return null;
+    const hasOwner = this.context.getOwner() !== null;
+    return this.allowance.findShortage(this.sheetCount ?? 0, this.isGuestFile, hasOwner);
   }
 
   /** The number of sheets, or null if the page count is unknown or the pages or copies are invalid. */
   get sheetCount(): number | null {
-    return this.hasValidCopies() ? this.countSheets(this.effectiveOptions) : null;
+    const { maxSheets } = this.context.configuration;
+    return hasValidCopies(this.options, maxSheets) ? this.countSheets(this.effectiveOptions) : null;
   }
 
   /** The number of sheets with the options that the API was last known to have. */
@@ -271,14 +238,13 @@ export class FileUpload {
     return this.expiresAt !== null && this.expiresAt <= getApiTime();
   }
 
-  /** Fewer pages or another day help a sender who is only short of sheets, so that sender keeps the PIN. */
   private get isRefusedWhateverTheOptions(): boolean {
-    return this.hasExpired || this.senderRefusal !== null || (this.isBlocked && this.releasedSheets === 0);
+    return this.hasExpired || this.allowance.isBarred;
   }
 
   /** The sheets of the next print that count towards the limit. */
   private get countedSheets(): number {
-    return (this.sheetCount ?? 0) - this.releasedSheets;
+    return (this.sheetCount ?? 0) - this.allowance.releasedSheets;
   }
 
   /** Gets a PIN for the file, then uploads it. Call it again to retry after a failure. */
@@ -289,7 +255,7 @@ export class FileUpload {
     this.setPhase('sending');
     this.sniffedFormat = await sniffPhotoFormat(this.file);
     if (signal.aborted) return;
-    const validationError = this.validate(this.file);
+    const validationError = validateFile(this.file, this.format, this.context.configuration) ?? this.optionsError;
     if (validationError) return this.setPhase('refused', validationError);
     if (this.pin === null) await this.createRemoteFile(signal);
     if (this.pin === null || signal.aborted) return;
@@ -444,16 +410,11 @@ export class FileUpload {
     this.pageCount = info.pages;
     this.storedName = info.storedName;
     this.isGuestFile = info.isGuest === true;
-    this.sheetsLeft = info.allowance?.left ?? null;
-    this.releasedSheets = info.allowance?.released ?? 0;
-    this.isLimitDaily = info.allowance?.isDaily ?? false;
-    const { refusal, lastDay = null } = info.allowance ?? {};
-    this.senderRefusal = refusal ? createProblem(refusal, { lastDay }) : null;
-    this.isBlocked = !this.isGuestFile && info.allowance?.limit === 0 && info.allowance.left <= 0;
+    this.allowance.update(info);
     // Staff may have changed the limit, or switched guest printing on or off, since the page was loaded.
     const { configuration } = this.context;
     if (this.isGuestFile && info.allowance)
-      configuration.guestSheets = refusal === 'guest-printing-off' ? null : info.allowance.limit;
+      configuration.guestSheets = info.allowance.refusal === 'guest-printing-off' ? null : info.allowance.limit;
     if (info.job && info.job.id !== this.job?.id && !isRefused(info.job)) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
@@ -498,25 +459,11 @@ export class FileUpload {
     return this.isGuestFile ? null : this.context.getOwner();
   }
 
-  /** An empty or unreadable field gives NaN. */
-  private hasValidCopies(): boolean {
-    const { copies } = this.options;
-    return Number.isInteger(copies) && copies >= 1 && copies <= this.context.configuration.maxSheets;
-  }
 
   private isRemoved(): boolean {
     return this.phase === 'removed';
   }
 
-  private validate(file: File): Problem | null {
-    const { configuration } = this.context;
-    if (this.format === null && isPhoto(detectFormat(file, allFormats))) return createProblem('photo-format');
-    if (this.format === null) return createProblem('wrong-format', getLimitMessageValues(configuration));
-    if (file.size > configuration.maxSize)
-      return createProblem('too-large', getLimitMessageValues(configuration));
-    if (file.size === 0) return createProblem(this.format === 'pdf' ? 'corrupted' : 'not-converted');
-    return this.optionsError;
-  }
 
   private onProgress(fraction: number): void {
     this.progress = fraction;

@@ -1,6 +1,5 @@
 import type { EventReply } from '../../api/scan-format';
 import type { Direction, StoredCertificate, StoredReader, TallyRecord } from '../../storage/database';
-import { isStorageFull } from '../../storage/database-connection';
 import type { ClockState } from '../session/device-clock';
 import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 
@@ -14,25 +13,25 @@ export interface ReaderSessionView {
   readonly isStorageFull: boolean;
   readonly configuration: {
   /** Reloads the signing keys and returns whether they changed. */
-  refreshKeys(): Promise<boolean>;
+  refreshKeys: () => Promise<boolean>;
   /** Downloads the rules and the certificate changes. Waits only briefly for them. */
-  refreshRulesAndCertificates(): Promise<void>;
+  refreshRulesAndCertificates: () => Promise<void>;
   };
   readonly tickets: {
   /**
    * Asks the API for the ticket that has another shop's barcode.
    * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
    */
-  findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem>;
+  findByBarcode: (barcode: string, immediate: boolean) => Promise<StoredCertificate | BarcodeProblem>;
   /** Asks the API for the current state of a scanned QR code's ticket. Returns null without an answer. */
-  findByQrCode(text: string): Promise<StoredCertificate | null>;
-  findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem>;
+  findByQrCode: (text: string) => Promise<StoredCertificate | null>;
+  findByShortCode: (code: string) => Promise<StoredCertificate | ShortCodeProblem>;
   };
   readonly questions: {
   /**
    * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
    * already, or `offline` if this device should answer by itself.
    */
-  ask(question: TallyRecord): Promise<EventReply | 'asked' | 'offline'>;
+  ask: (question: TallyRecord) => Promise<EventReply | 'asked' | 'offline'>;
   };
 }

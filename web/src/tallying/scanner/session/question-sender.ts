@@ -1,4 +1,4 @@
-import { ReaderHub } from '../../api/reader-hub';
+import type { ReaderHub } from '../../api/reader-hub';
 import type { EventReply } from '../../api/scan-format';
 import { openDatabase, type TallyRecord } from '../../storage/database';
 import { countPending } from '../../sync/outbox';

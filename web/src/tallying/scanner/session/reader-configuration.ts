@@ -5,7 +5,7 @@ import { ignoreFullStorage } from '../../storage/database-connection';
 import { saveConfigurationReply } from '../../storage/erasure';
 import { saveClockOffset } from '../../sync/outbox';
 import { syncCertificates } from '../../sync/sync';
-import { DeviceClock } from './device-clock';
+import type { DeviceClock } from './device-clock';
 import type { SessionContext } from './session-context';
 import { httpTimeoutMs, withTimeout } from './timeouts';
 import { chooseZone, restoreZone } from './zone-choice';

@@ -1,7 +1,7 @@
 import type { StoredReader } from '../../storage/database';
-import { SyncLoop } from '../../sync/sync-loop';
-import { ScanEvaluator } from '../evaluation/scan-evaluator';
-import { ConnectivityTracker } from './connectivity-tracker';
+import type { SyncLoop } from '../../sync/sync-loop';
+import type { ScanEvaluator } from '../evaluation/scan-evaluator';
+import type { ConnectivityTracker } from './connectivity-tracker';
 import type { ClockState } from './device-clock';
 
 /** The members of `ReaderSession` that its parts use. */

@@ -7,10 +7,10 @@ import { findLinkEnd } from '../../storage/link-end';
 import { deleteOldData, deletePastSessions } from '../../storage/retention';
 import { loadEpochState } from '../../sync/epoch';
 import type { SyncResult } from '../../sync/sync';
-import { Synchroniser } from '../../sync/synchroniser';
+import type { Synchroniser } from '../../sync/synchroniser';
 import { isClockDoubt } from './device-clock';
-import { EarlierLinks } from './earlier-links';
-import { ReaderConfiguration } from './reader-configuration';
+import type { EarlierLinks } from './earlier-links';
+import type { ReaderConfiguration } from './reader-configuration';
 import type { SessionContext } from './session-context';
 
 const pruneIntervalMs = 3_600_000;

@@ -7,7 +7,7 @@ import { isIncomplete, loadCursor } from '../../storage/cursors';
 import { openDatabase, type StoredCertificate } from '../../storage/database';
 import { syncCertificates } from '../../sync/sync';
 import type { BarcodeProblem, ShortCodeProblem } from '../evaluation/scan-result';
-import { ReaderConfiguration } from './reader-configuration';
+import type { ReaderConfiguration } from './reader-configuration';
 import type { SessionContext } from './session-context';
 import { httpTimeoutMs } from './timeouts';
 

@@ -2,7 +2,7 @@ import type { FullSession } from '../../api/walk-in-requests';
 import { recordCancellation, recordWalkIn, uploadWalkIns, type WalkInDetails } from '../../scans/walk-ins';
 import { openDatabase, runWithDatabase, type StoredCertificate } from '../../storage/database';
 import type { SessionContext } from './session-context';
-import { TicketLookup } from './ticket-lookup';
+import type { TicketLookup } from './ticket-lookup';
 import { httpTimeoutMs, withTimeout } from './timeouts';
 
 /** Adds attendees at the door, and takes them back. */

@@ -28,7 +28,7 @@ export class DeviceNotices {
 
   /** Each walk-in brings new figures, and so shows a dismissed notice again. */
   private renderFullSession(): void {
-    const { fullSession } = this.session;
+    const { fullSession } = this.session.walkIns;
     if (fullSession === this.fullSession) return;
     this.fullSession = fullSession;
     if (fullSession) showDismissibleNotice('places', () => describeFullSession(fullSession));
