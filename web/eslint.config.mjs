@@ -32,7 +32,9 @@ export default defineConfig(
   { files: ['src/**'], rules: { 'no-restricted-globals': ['error', 'localStorage', 'sessionStorage'] } },
   {
     files: ['src/**/*.ts'],
-    plugins: { local: { rules: { 'no-import-cycles': noImportCycles, 'module-boundaries': moduleBoundaries } } },
+    plugins: {
+      local: { rules: { 'no-import-cycles': noImportCycles, 'module-boundaries': moduleBoundaries } },
+    },
     rules: { 'local/no-import-cycles': 'error', 'local/module-boundaries': 'error' },
   },
   {

@@ -35,7 +35,11 @@ export const moduleBoundaries = {
       for (const { target, position } of findImports(filename, sourceCode.text)) {
         const to = getFolder(target);
         if (allowed.includes(to)) continue;
-        context.report({ loc: sourceCode.getLocFromIndex(position), messageId: 'boundary', data: { from, to } });
+        context.report({
+          loc: sourceCode.getLocFromIndex(position),
+          messageId: 'boundary',
+          data: { from, to },
+        });
       }
     },
   }),

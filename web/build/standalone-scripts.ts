@@ -15,7 +15,12 @@ const scripts: readonly StandaloneScript[] = [
   {
     folder: '_console',
     file: 'console.js',
-    lib: { entry: 'src/platform/console/main.ts', formats: ['iife'], name: 'staffConsole', cssFileName: 'console' },
+    lib: {
+      entry: 'src/platform/console/main.ts',
+      formats: ['iife'],
+      name: 'staffConsole',
+      cssFileName: 'console',
+    },
   },
   // Portals on other sites load these two.
   { folder: 'push', file: 'client.js', lib: { entry: 'src/notifications/push/client.ts', formats: ['es'] } },
@@ -24,8 +29,16 @@ const scripts: readonly StandaloneScript[] = [
     file: 'sw.js',
     lib: { entry: 'src/notifications/service-worker/portal.ts', formats: ['iife'], name: 'actorsPush' },
   },
-  { folder: '.', file: 'news-worker.js', lib: { entry: 'src/notifications/service-worker/news.ts', formats: ['iife'], name: 'sw' } },
-  { folder: '.', file: 'print-worker.js', lib: { entry: 'src/printing/print-page/service-worker/main.ts', formats: ['iife'], name: 'sw' } },
+  {
+    folder: '.',
+    file: 'news-worker.js',
+    lib: { entry: 'src/notifications/service-worker/news.ts', formats: ['iife'], name: 'sw' },
+  },
+  {
+    folder: '.',
+    file: 'print-worker.js',
+    lib: { entry: 'src/printing/print-page/service-worker/main.ts', formats: ['iife'], name: 'sw' },
+  },
   {
     folder: '.',
     file: 'join.js',
@@ -34,7 +47,12 @@ const scripts: readonly StandaloneScript[] = [
   {
     folder: '_ticket',
     file: 'ticket.js',
-    lib: { entry: 'src/tallying/ticket-page/main.ts', formats: ['iife'], name: 'ticket', cssFileName: 'ticket' },
+    lib: {
+      entry: 'src/tallying/ticket-page/main.ts',
+      formats: ['iife'],
+      name: 'ticket',
+      cssFileName: 'ticket',
+    },
   },
   {
     folder: '.',
@@ -42,7 +60,11 @@ const scripts: readonly StandaloneScript[] = [
     lib: { entry: 'src/tallying/ticket-page/service-worker/main.ts', formats: ['iife'], name: 'sw' },
   },
   // Last, because Actors.Web.proj takes this file as proof of a complete build.
-  { folder: '.', file: 'sw.js', lib: { entry: 'src/site/service-worker/main.ts', formats: ['iife'], name: 'sw' } },
+  {
+    folder: '.',
+    file: 'sw.js',
+    lib: { entry: 'src/site/service-worker/main.ts', formats: ['iife'], name: 'sw' },
+  },
 ];
 
 /** After the pages, bundles the scripts that need a fixed URL and can share no chunk with them. */

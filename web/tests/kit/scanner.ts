@@ -25,21 +25,21 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
     clockState: 'measured',
     isStorageFull: false,
     configuration: {
-    refreshKeys: () => Promise.resolve(false),
-    refreshRulesAndCertificates: async () =>
-      void (await syncCertificates(db, session.reader, { isForScan: true })),
+      refreshKeys: () => Promise.resolve(false),
+      refreshRulesAndCertificates: async () =>
+        void (await syncCertificates(db, session.reader, { isForScan: true })),
     },
     tickets: {
-    findByQrCode: () => Promise.resolve(null),
-    findByShortCode: () => Promise.resolve('not-found'),
-    findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
+      findByQrCode: () => Promise.resolve(null),
+      findByShortCode: () => Promise.resolve('not-found'),
+      findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
     },
     questions: {
-    ask: async (question) => {
-      if (session.isApiDown) return 'offline';
-      const reply = await sendQuestion(db, session.reader, question, 60_000);
-      return reply.kind === 'offline' ? 'offline' : 'asked';
-    },
+      ask: async (question) => {
+        if (session.isApiDown) return 'offline';
+        const reply = await sendQuestion(db, session.reader, question, 60_000);
+        return reply.kind === 'offline' ? 'offline' : 'asked';
+      },
     },
   };
   return { db, door, network: fakeNetwork(door), session, evaluator: new ScanEvaluator(session) };

@@ -1,4 +1,9 @@
-import { parseEventReply, toUploadedEvent, parsePushedEvents, type EventReply } from '../../src/tallying/api/scan-format';
+import {
+  parseEventReply,
+  toUploadedEvent,
+  parsePushedEvents,
+  type EventReply,
+} from '../../src/tallying/api/scan-format';
 import { createQuestion } from '../../src/tallying/scans/questions';
 import { loadOccupancyIfEnforced, previewScan, type Scan } from '../../src/tallying/scans/scans';
 import { readVisitRecords } from '../../src/tallying/scans/visits';

@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ConnectivityTracker, type Connectivity } from '../../src/tallying/scanner/session/connectivity-tracker';
+import {
+  ConnectivityTracker,
+  type Connectivity,
+} from '../../src/tallying/scanner/session/connectivity-tracker';
 import { SyncLoop } from '../../src/tallying/sync/sync-loop';
 import { fetchCertificates } from '../../src/tallying/api/certificate-requests';
 import { silenceMs } from '../../src/tallying/api/request';

@@ -135,7 +135,7 @@ describe.each(releases)('the phone of release %s', (release) => {
       ...session,
       reader,
       isApiDown: true,
-      ask: () => Promise.resolve('offline'),
+      questions: { ask: () => Promise.resolve('offline') },
     });
     vi.setSystemTime((recordedAt + 600) * 1000);
     const tones: Record<string, string> = {};

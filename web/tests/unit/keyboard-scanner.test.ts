@@ -1,6 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { CodeDeduplicator } from '../../src/shared/camera/code-deduplicator';
-import { KeyboardScanDetector, listenToKeyboardScanner } from '../../src/tallying/scanner/input/keyboard-scanner';
+import {
+  KeyboardScanDetector,
+  listenToKeyboardScanner,
+} from '../../src/tallying/scanner/input/keyboard-scanner';
 import { FakeElement } from '../kit/fake-page';
 import { Issuer } from '../kit/issuer';
 

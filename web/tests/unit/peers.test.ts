@@ -4,7 +4,16 @@ import { parseRules } from '../../src/tallying/admission/parsing';
 import { runWithPriority } from '../../src/tallying/common/scan-priority';
 import { listDoors } from '../../src/tallying/peers/doors';
 import type { Gossip } from '../../src/tallying/peers/gossip';
-import { buildSdpAnswer, extractLinkCode, formatLinkCode, formatPairingCode, mayShareNetwork, decidePairingAction, parseLinkCode, type LinkCode } from '../../src/tallying/peers/link-code';
+import {
+  buildSdpAnswer,
+  extractLinkCode,
+  formatLinkCode,
+  formatPairingCode,
+  mayShareNetwork,
+  decidePairingAction,
+  parseLinkCode,
+  type LinkCode,
+} from '../../src/tallying/peers/link-code';
 import { hasScansToRelay, relayScans } from '../../src/tallying/peers/relay';
 import { listReviewItems } from '../../src/tallying/scans/review';
 import { recordLocalScan, recordRefusal, recordUndo } from '../../src/tallying/scans/scans';

@@ -5,7 +5,10 @@ import { isFileAlreadyUploaded } from '../../src/printing/print-page/api/print-a
 import { describeProblem } from '../../src/printing/print-page/api/problem-messages';
 import { toProblem, type PrintOperation } from '../../src/printing/print-page/api/problems';
 import { formatPageRanges, togglePage } from '../../src/printing/print-page/files/preview';
-import { parseQrTokenFromHash, normaliseTerminalCode } from '../../src/printing/print-page/claim/print-dialog';
+import {
+  parseQrTokenFromHash,
+  normaliseTerminalCode,
+} from '../../src/printing/print-page/claim/print-dialog';
 import { getPollIntervalMs } from '../../src/printing/print-page/files/file-upload';
 import { useLanguage } from '../kit/language';
 

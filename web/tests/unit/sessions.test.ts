@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { fetchAndStoreReader } from '../../src/tallying/scanner/session/reader-configuration';
-import { describeFullSession, describeNextVisit, explainRefusal } from '../../src/tallying/scanner/result/refusal-texts';
+import {
+  describeFullSession,
+  describeNextVisit,
+  explainRefusal,
+} from '../../src/tallying/scanner/result/refusal-texts';
 import { parseRules } from '../../src/tallying/admission/parsing';
 import { findCurrentSession } from '../../src/tallying/admission/rules';
 import { downloadSnapshot, needsSnapshot } from '../../src/tallying/snapshot/download';

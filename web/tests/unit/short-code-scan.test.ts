@@ -7,7 +7,8 @@ describe('a short code on the main screen', () => {
     const { session, evaluator } = await createScanner();
     const { certificate } = scanOf(crypto.randomUUID());
     session.reader = { ...session.reader, ...shop, tally: false };
-    session.tickets.findByShortCode = (code) => Promise.resolve(code === '67J9HWDY' ? certificate : 'not-found');
+    session.tickets.findByShortCode = (code) =>
+      Promise.resolve(code === '67J9HWDY' ? certificate : 'not-found');
 
     expect(await evaluator.evaluateCode('67j9-hwdy')).toMatchObject({ tone: 'valid' });
     expect(await evaluator.evaluateCode('67J9-HWDZ')).toMatchObject({ tone: 'refused' });

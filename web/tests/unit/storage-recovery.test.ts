@@ -75,22 +75,22 @@ describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)
     clockState: 'measured',
     isStorageFull: false,
     configuration: {
-    refreshKeys: () => Promise.resolve(false),
-    refreshRulesAndCertificates: () => Promise.resolve(),
+      refreshKeys: () => Promise.resolve(false),
+      refreshRulesAndCertificates: () => Promise.resolve(),
     },
     tickets: {
-    findByQrCode: () => Promise.resolve(null),
-    findByShortCode: () => Promise.resolve('not-found'),
-    findByBarcode: () => Promise.resolve('unknown-barcode'),
+      findByQrCode: () => Promise.resolve(null),
+      findByShortCode: () => Promise.resolve('not-found'),
+      findByBarcode: () => Promise.resolve('unknown-barcode'),
     },
     questions: {
-    async ask(question) {
-      // Like the page, use HTTP if an undo has to go with the question.
-      if (route === 'hub' && (await countPending(await openDatabase(), north)) === 1)
-        return askOverHub(door, question);
-      await sendQuestion(await openDatabase(), reader, question, 60_000);
-      return 'asked';
-    },
+      async ask(question) {
+        // Like the page, use HTTP if an undo has to go with the question.
+        if (route === 'hub' && (await countPending(await openDatabase(), north)) === 1)
+          return askOverHub(door, question);
+        await sendQuestion(await openDatabase(), reader, question, 60_000);
+        return 'asked';
+      },
     },
   };
 

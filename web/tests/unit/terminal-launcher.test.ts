@@ -1,6 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import { CupsPrinter } from '../../src/printing/terminal/printers/cups-printer';
-import { Launcher, type LauncherRequest, type LauncherStatus } from '../../src/printing/terminal/printers/launcher';
+import {
+  Launcher,
+  type LauncherRequest,
+  type LauncherStatus,
+} from '../../src/printing/terminal/printers/launcher';
 
 // Every file has three pages, of which the second has a form. A PDF of pictures is the list of its pages.
 vi.mock('../../src/printing/common/pdf', () => {

@@ -24,7 +24,14 @@ import type { PrintContext } from './print-context';
 import { setUpInstallableApp, localiseApp } from './installable-app';
 import { stopPrinterNotifications } from './personal-printer/printer-notifications';
 import { PrinterPanel } from './personal-printer/printer-panel';
-import { addSavedFile, loadSavedFiles, loadOwner, loadPrinterSecret, saveOwner, takeEarlierValues } from './storage/device-storage';
+import {
+  addSavedFile,
+  loadSavedFiles,
+  loadOwner,
+  loadPrinterSecret,
+  saveOwner,
+  takeEarlierValues,
+} from './storage/device-storage';
 import { isGuestKeySaved } from './storage/guest-key';
 import { takeShareTargetFiles } from './storage/share-target';
 import { showClaim } from './views/claim-view';

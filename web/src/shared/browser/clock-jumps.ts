@@ -7,11 +7,9 @@ const minJumpSeconds = 2;
  */
 export const getClockOrigin = (): number => (Date.now() - performance.now()) / 1000;
 
-
 /** Returns true if the page has not reloaded and the clock has not jumped since `savedOrigin` was saved. */
 export const isCurrentOrigin = (savedOrigin: number | undefined): boolean =>
   savedOrigin !== undefined && Math.abs(getClockOrigin() - savedOrigin) < minJumpSeconds;
-
 
 /** Detects changes to the device clock by comparing it with the monotonic clock. */
 export class ClockJumpDetector {

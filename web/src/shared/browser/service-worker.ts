@@ -56,4 +56,3 @@ export async function registerServiceWorker(
   // Check for an update every hour. Ignore failures, which are normal while offline.
   self.setInterval(() => void current.update().catch(() => {}), updateCheckIntervalMs);
 }
-

@@ -6,7 +6,11 @@ import { hasScansToRelay } from '../../tallying/peers/relay';
 import { syncReader } from '../../tallying/sync/sync';
 import { countPending } from '../../tallying/sync/outbox';
 import { countOpenQuestions } from '../../tallying/scans/questions';
-import { listenToPushMessages, type RoutedInstallEvent, type SyncEvent } from '../../notifications/service-worker/push';
+import {
+  listenToPushMessages,
+  type RoutedInstallEvent,
+  type SyncEvent,
+} from '../../notifications/service-worker/push';
 
 declare const self: ServiceWorkerGlobalScope;
 declare const __PRECACHE__: { readonly version: string; readonly urls: readonly string[] };

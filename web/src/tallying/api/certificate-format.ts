@@ -1,5 +1,14 @@
 /** Reads certificates from the API's responses and from snapshots. */
-import { asObjectList, asString, asStringList, isJsonObject, parseUnixSeconds, asNumber, parseStringMap, type JsonObject } from '../common/json';
+import {
+  asObjectList,
+  asString,
+  asStringList,
+  isJsonObject,
+  parseUnixSeconds,
+  asNumber,
+  parseStringMap,
+  type JsonObject,
+} from '../common/json';
 import type { StoredCertificate } from '../storage/database';
 import { parseCursor } from './request';
 

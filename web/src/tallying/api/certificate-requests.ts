@@ -1,5 +1,12 @@
 import { parseStringMap } from '../common/json';
-import { parseCertificate, parseSearchResult, parseCertificatePage, type CertificateRecord, type CertificatePage, type FoundCertificates } from './certificate-format';
+import {
+  parseCertificate,
+  parseSearchResult,
+  parseCertificatePage,
+  type CertificateRecord,
+  type CertificatePage,
+  type FoundCertificates,
+} from './certificate-format';
 import { interactiveTimeoutMs, silenceMs, createJsonPost, request, type ApiReply } from './request';
 
 export const fetchCertificates = (

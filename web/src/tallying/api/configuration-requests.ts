@@ -2,7 +2,15 @@ import { getClockOrigin } from '../../shared/browser/clock-jumps';
 import { parseRules } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
 import type { SigningKey } from '../certificates/certificate';
-import { asObjectList, asString, asStringList, isJsonObject, parseUnixSeconds, asNumber, type JsonObject } from '../common/json';
+import {
+  asObjectList,
+  asString,
+  asStringList,
+  isJsonObject,
+  parseUnixSeconds,
+  asNumber,
+  type JsonObject,
+} from '../common/json';
 import type { StoredReader } from '../storage/database';
 import { defaultTimeoutMs, request, type ApiReply } from './request';
 

@@ -1,4 +1,13 @@
-import { asNumberOrNull, asObjectList, asString, isJsonObject, parseMap, parseUnixSeconds, asNumber, type JsonObject } from '../common/json';
+import {
+  asNumberOrNull,
+  asObjectList,
+  asString,
+  isJsonObject,
+  parseMap,
+  parseUnixSeconds,
+  asNumber,
+  type JsonObject,
+} from '../common/json';
 
 interface Counts {
   readonly inside: number;

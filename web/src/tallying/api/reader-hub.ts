@@ -1,7 +1,14 @@
 import { ReconnectingHub } from '../../shared/network/hub';
 import type { TallyRecord } from '../storage/database';
 import { parseCounters, type Counters } from './counter-format';
-import { protocolVersion, toUploadedEvent, parsePushedEvents, parseEventReply, type EventReply, type PushedEvents } from './scan-format';
+import {
+  protocolVersion,
+  toUploadedEvent,
+  parsePushedEvents,
+  parseEventReply,
+  type EventReply,
+  type PushedEvents,
+} from './scan-format';
 
 export interface ReaderHubListener {
   readonly onEvents: (pushed: PushedEvents) => unknown;

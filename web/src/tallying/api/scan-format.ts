@@ -7,7 +7,14 @@ import { isRefusal, type Answer, type OverridableRefusal } from '../admission/an
 import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
 import type { Terms } from '../admission/terms';
-import { asObjectList, asString, isJsonObject, parseUnixSeconds, parseStringMap, type JsonObject } from '../common/json';
+import {
+  asObjectList,
+  asString,
+  isJsonObject,
+  parseUnixSeconds,
+  parseStringMap,
+  type JsonObject,
+} from '../common/json';
 import type { FirstScan, TallyRecord } from '../storage/database';
 import { parseCertificateState, type CertificateRecord } from './certificate-format';
 import { parseCounters, type Counters } from './counter-format';

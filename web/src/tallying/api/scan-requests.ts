@@ -1,6 +1,12 @@
 import type { TallyRecord } from '../storage/database';
 import { defaultTimeoutMs, createJsonPost, request, type ApiReply } from './request';
-import { protocolVersion, toUploadedEvent, toResentEvent, parseSyncResponse, type SyncResponse } from './scan-format';
+import {
+  protocolVersion,
+  toUploadedEvent,
+  toResentEvent,
+  parseSyncResponse,
+  type SyncResponse,
+} from './scan-format';
 
 export interface SyncOptions {
   /** The maximum number of log events in the response. */
@@ -53,5 +59,11 @@ export const postResentEvents = (
     `/pointage/?uuid=${reader}`,
     parseSyncResponse,
     defaultTimeoutMs,
-    createJsonPost({ protocol: protocolVersion, resent: true, events: records.map(toResentEvent), more, limit: 1 }),
+    createJsonPost({
+      protocol: protocolVersion,
+      resent: true,
+      events: records.map(toResentEvent),
+      more,
+      limit: 1,
+    }),
   );

@@ -3,10 +3,8 @@ import type { StoredReader } from '../storage/database';
 /** When a user sets the device clock by hand, it may still be off by this much. */
 const manualClockAccuracySeconds = 120;
 
-
 /** Returns the estimated API time, in Unix seconds. */
 export const estimateApiTime = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
-
 
 /**
  * Returns the new clock offset (API clock minus device clock) after the device clock jumps. All values are in

@@ -206,10 +206,7 @@ async function onSessionChanged(): Promise<void> {
   await controller.refresh();
 }
 
-async function showReaderRejection(
-  uuid: string,
-  problem: ReaderRejection,
-): Promise<void> {
+async function showReaderRejection(uuid: string, problem: ReaderRejection): Promise<void> {
   const unsentCount = await countUnsentScans(uuid);
   if (problem.status === 404) startScreen.show({ kind: 'unknown' }, unsentCount);
   else startScreen.show({ kind: 'refused', code: problem.code }, unsentCount);
@@ -218,10 +215,7 @@ async function showReaderRejection(
 const countUnsentScans = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);
 
 /** Shows why the first visit was rejected. A link that has ended can open again, so it is tried again. */
-async function waitForReopening(
-  uuid: string,
-  problem: ReaderRejection,
-): Promise<void> {
+async function waitForReopening(uuid: string, problem: ReaderRejection): Promise<void> {
   await showReaderRejection(uuid, problem);
   if (problem.code === 'reader_expired') self.setTimeout(() => void openReader(uuid), reopeningDelayMs);
 }

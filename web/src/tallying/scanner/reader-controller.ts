@@ -24,7 +24,12 @@ import type { DoorsView, ReviewList, RollView } from './lazy-views';
 import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './ui/notices';
 import type { ServiceWorkerState } from './status/offline-readiness';
 import { RecentScansView } from './history/recent-scans-view';
-import { isAcceptedScan, isAcceptedTick, isAcceptedWithIncompleteData, type ScanResult } from './evaluation/scan-result';
+import {
+  isAcceptedScan,
+  isAcceptedTick,
+  isAcceptedWithIncompleteData,
+  type ScanResult,
+} from './evaluation/scan-result';
 import { ScanResultView } from './result/scan-result-view';
 import { ScanQueue } from './evaluation/scan-queue';
 import { Screens } from './ui/screens';
@@ -270,7 +275,8 @@ export class ReaderController {
     this.searchPanel.refresh();
     if (!this.resultView.isKioskMode) void this.recentScans.reload();
     const shown = this.resultView.result;
-    const current = shown?.certificate && (await this.session.tickets.findCertificate(shown.certificate.certificate));
+    const current =
+      shown?.certificate && (await this.session.tickets.findCertificate(shown.certificate.certificate));
     if (this.resultView.result === shown && (!shown || current?.erased)) this.resultView.clearAttendee();
   }
 

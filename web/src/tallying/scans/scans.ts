@@ -3,7 +3,14 @@ import { decide, type DecidedEvent } from '../admission/decide';
 import { answerExit, exceedsPolicy, isInside, isPassage, type Visit } from '../admission/fold';
 import { getZone, mainZone } from '../admission/rules';
 import { estimateApiTime } from '../common/clock';
-import type { ActorsDb, Direction, Store, StoredCertificate, StoredReader, TallyRecord } from '../storage/database';
+import type {
+  ActorsDb,
+  Direction,
+  Store,
+  StoredCertificate,
+  StoredReader,
+  TallyRecord,
+} from '../storage/database';
 import type { Snapshot } from '../snapshot/snapshot';
 import { loadSnapshot } from '../snapshot/storage';
 import { loadOccupancy } from '../storage/counters';

@@ -3,7 +3,15 @@ import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
 import { parseCertificateState } from '../api/certificate-format';
 import { splitNameIntoWords } from '../certificates/names';
-import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject, parseUnixSeconds, type JsonObject } from '../common/json';
+import {
+  asNumberOrNull,
+  asObjectList,
+  asString,
+  asStringList,
+  isJsonObject,
+  parseUnixSeconds,
+  type JsonObject,
+} from '../common/json';
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../storage/database';
 
 const supportedFormat = 1;

@@ -79,4 +79,3 @@ async function sendBatch(reader: StoredReader, records: readonly TallyRecord[]):
   const first = await sendBatch(reader, records.slice(0, middle));
   return first.kind === 'ok' && first.value ? sendBatch(reader, records.slice(middle)) : first;
 }
-

@@ -5,7 +5,12 @@ import {
   describeGuestQuota,
   describeQuota,
 } from '../../common/quota-messages';
-import { describeCause, describeOutage, describeUnconfirmedChange, type Outage } from '../../../shared/network/outage';
+import {
+  describeCause,
+  describeOutage,
+  describeUnconfirmedChange,
+  type Outage,
+} from '../../../shared/network/outage';
 
 /** An error to display. It is translated each time it is shown, because the language can change. */
 export interface Problem {

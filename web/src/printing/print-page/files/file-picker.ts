@@ -2,7 +2,10 @@ import { byId } from '../../../shared/ui/dom';
 import { getAcceptedTypes } from './formats';
 
 /** Lets the user choose files with the picker, or drop them on the page. */
-export function setUpFilePicker(formats: readonly string[], onChosen: (files: readonly File[]) => void): void {
+export function setUpFilePicker(
+  formats: readonly string[],
+  onChosen: (files: readonly File[]) => void,
+): void {
   const picker = byId<HTMLInputElement>('picker');
   picker.accept = getAcceptedTypes(formats).join();
   picker.disabled = false;

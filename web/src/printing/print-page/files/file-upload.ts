@@ -255,7 +255,8 @@ export class FileUpload {
     this.setPhase('sending');
     this.sniffedFormat = await sniffPhotoFormat(this.file);
     if (signal.aborted) return;
-    const validationError = validateFile(this.file, this.format, this.context.configuration) ?? this.optionsError;
+    const validationError =
+      validateFile(this.file, this.format, this.context.configuration) ?? this.optionsError;
     if (validationError) return this.setPhase('refused', validationError);
     if (this.pin === null) await this.createRemoteFile(signal);
     if (this.pin === null || signal.aborted) return;
@@ -414,7 +415,8 @@ export class FileUpload {
     // Staff may have changed the limit, or switched guest printing on or off, since the page was loaded.
     const { configuration } = this.context;
     if (this.isGuestFile && info.allowance)
-      configuration.guestSheets = info.allowance.refusal === 'guest-printing-off' ? null : info.allowance.limit;
+      configuration.guestSheets =
+        info.allowance.refusal === 'guest-printing-off' ? null : info.allowance.limit;
     if (info.job && info.job.id !== this.job?.id && !isRefused(info.job)) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
@@ -459,11 +461,9 @@ export class FileUpload {
     return this.isGuestFile ? null : this.context.getOwner();
   }
 
-
   private isRemoved(): boolean {
     return this.phase === 'removed';
   }
-
 
   private onProgress(fraction: number): void {
     this.progress = fraction;

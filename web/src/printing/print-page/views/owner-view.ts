@@ -23,8 +23,7 @@ export function showOwner({ configuration, owner, isGuest, isSample }: OwnerStat
   byId('known-owner').hidden = !isKnown;
   byId('as-guest').hidden = guestSheets === null;
   byId('as-member').hidden = !isGuest;
-  if (isSample)
-    setText(byId('owner-name'), L('Sample member · prints only at the sample terminal'));
+  if (isSample) setText(byId('owner-name'), L('Sample member · prints only at the sample terminal'));
   else if (owner) setText(byId('owner-name'), joinFacts(owner.surname, owner.number));
   else if (guestSheets !== null)
     setText(

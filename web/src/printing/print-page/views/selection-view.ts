@@ -6,7 +6,10 @@ import { describePrinterProblem, listPrinterWarnings, type TerminalPrinter } fro
 import type { FileUpload } from '../files/file-upload';
 
 /** Sums up the files that "Print now" would print. */
-export function showSelectedFiles(files: readonly FileUpload[], configuration: PrintConfiguration | null): void {
+export function showSelectedFiles(
+  files: readonly FileUpload[],
+  configuration: PrintConfiguration | null,
+): void {
   byId('selection').hidden = files.length === 0;
   const sheets = files.reduce((sum, file) => sum + (file.sheetCount ?? 0), 0);
   const lines = [N('{count} file', '{count} files', files.length)];
@@ -19,7 +22,11 @@ export function showSelectedFiles(files: readonly FileUpload[], configuration: P
   showPrinterWarnings(files, configuration);
 }
 
-export function listSelectionWarnings(printer: TerminalPrinter, files: readonly FileUpload[], configuration: PrintConfiguration | null): string[] {
+export function listSelectionWarnings(
+  printer: TerminalPrinter,
+  files: readonly FileUpload[],
+  configuration: PrintConfiguration | null,
+): string[] {
   const chosen = files.map((file) => file.options);
   return configuration ? listPrinterWarnings(printer, chosen, configuration.options) : [];
 }
@@ -29,7 +36,8 @@ function showPrinterWarnings(files: readonly FileUpload[], configuration: PrintC
   const hasSelection = files.length > 0;
   const printer = getCurrentClaim()?.printer;
   const warnings = {
-    'selection-warning': printer && hasSelection ? listSelectionWarnings(printer, files, configuration).join('\n') : '',
+    'selection-warning':
+      printer && hasSelection ? listSelectionWarnings(printer, files, configuration).join('\n') : '',
     'terminal-warning': printer && !hasSelection ? describePrinterProblem(printer) : '',
   };
   for (const [id, warning] of Object.entries(warnings)) {

@@ -267,7 +267,9 @@ export class SearchPanel {
   /** Lists the ticket without scanning it, because a mistyped serial number is often another ticket's. */
   private async listBarcode(text: string): Promise<void> {
     const { session } = this;
-    const problem = await session.search.findBarcode(text, (...lookup) => session.tickets.findByBarcode(...lookup));
+    const problem = await session.search.findBarcode(text, (...lookup) =>
+      session.tickets.findByBarcode(...lookup),
+    );
     if (this.typedText !== text) return;
     if (problem === null) {
       this.showProblem(null);

@@ -3,7 +3,10 @@ import { listReaders, openDatabase } from '../../storage/database';
 import { countPending } from '../../sync/outbox';
 import { countOpenQuestions } from '../../scans/questions';
 import { countPendingWalkIns } from '../../scans/walk-ins';
-import { offerInstallWhenAvailable, offerIosInstallInstructions } from '../../../shared/browser/install-offer';
+import {
+  offerInstallWhenAvailable,
+  offerIosInstallInstructions,
+} from '../../../shared/browser/install-offer';
 import { notices, type Notice } from '../ui/notices';
 
 const storageKey = 'actors.install-later';

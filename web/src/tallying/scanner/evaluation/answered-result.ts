@@ -7,7 +7,8 @@ import type { CheckedCertificate, EarlierEntry, ScanResult } from './scan-result
 
 /** Converts an answered scan to its result. */
 export async function createResult(
-  db: ActorsDb, reader: StoredReader,
+  db: ActorsDb,
+  reader: StoredReader,
   checked: CheckedCertificate,
   record: TallyRecord,
   unconfirmedScanAt: number | null,
@@ -16,8 +17,7 @@ export async function createResult(
   if (answer === 'duplicate') {
     return { ...checked, zone, tone: 'duplicate', first: await findEarlierEntry(db, reader, record, zone) };
   }
-  if (isRefusal(answer) || answer === 'absent')
-    return { ...checked, zone, tone: 'refused', reason: answer };
+  if (isRefusal(answer) || answer === 'absent') return { ...checked, zone, tone: 'refused', reason: answer };
   const scan = { ...checked, zone, event: record.event_uuid, unconfirmedScanAt };
   if (answer !== 'admitted' && answer !== 'left') return { ...scan, tone: 'unconfirmed' };
 
@@ -40,7 +40,8 @@ export async function createResult(
 }
 
 async function findEarlierEntry(
-  db: ActorsDb, reader: StoredReader,
+  db: ActorsDb,
+  reader: StoredReader,
   record: TallyRecord,
   zone: string,
 ): Promise<EarlierEntry | null> {
@@ -53,7 +54,12 @@ async function findEarlierEntry(
   return { time, readerName, mine: isOwn(reader, entry.reader), pending: sent === 0 };
 }
 
-async function loadHistory(db: ActorsDb, reader: StoredReader, { certificate_uuid: certificate }: TallyRecord, zone: string) {
+async function loadHistory(
+  db: ActorsDb,
+  reader: StoredReader,
+  { certificate_uuid: certificate }: TallyRecord,
+  zone: string,
+) {
   const snapshot = await loadSnapshot(db, reader);
   return readVisitRecords(db.transaction('pointage').store, reader, snapshot, certificate, zone);
 }

@@ -46,11 +46,7 @@ export class CertificateChecker {
     return { snapshot, incomplete: hasLostSnapshot || isIncomplete(reader, cursor) };
   }
 
-  toChecked(
-    attempt: ScanAttempt,
-    certificate: StoredCertificate,
-    incomplete: boolean,
-  ): CheckedCertificate {
+  toChecked(attempt: ScanAttempt, certificate: StoredCertificate, incomplete: boolean): CheckedCertificate {
     const presented = attempt.certificate;
     const { zone } = this.session.reader;
     // A walk-in has version 0 until the API's version arrives. It has no QR code that could be outdated.

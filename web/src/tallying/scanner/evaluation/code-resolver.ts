@@ -1,6 +1,11 @@
 import { isRefusal, type Refusal } from '../../admission/answers';
 import { hashBarcode } from '../../certificates/barcode-hash';
-import { CertificateVerifier, parseShortCode, type VerificationResult, type SigningKey } from '../../certificates/certificate';
+import {
+  CertificateVerifier,
+  parseShortCode,
+  type VerificationResult,
+  type SigningKey,
+} from '../../certificates/certificate';
 import { recordRefusal } from '../../scans/scans';
 import { findCertificateByBarcode, hasOutdatedData } from '../../storage/certificates';
 import { runWithDatabase, type ActorsDb, type StoredCertificate } from '../../storage/database';

@@ -12,26 +12,26 @@ export interface ReaderSessionView {
   readonly clockState: ClockState;
   readonly isStorageFull: boolean;
   readonly configuration: {
-  /** Reloads the signing keys and returns whether they changed. */
-  refreshKeys: () => Promise<boolean>;
-  /** Downloads the rules and the certificate changes. Waits only briefly for them. */
-  refreshRulesAndCertificates: () => Promise<void>;
+    /** Reloads the signing keys and returns whether they changed. */
+    refreshKeys: () => Promise<boolean>;
+    /** Downloads the rules and the certificate changes. Waits only briefly for them. */
+    refreshRulesAndCertificates: () => Promise<void>;
   };
   readonly tickets: {
-  /**
-   * Asks the API for the ticket that has another shop's barcode.
-   * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
-   */
-  findByBarcode: (barcode: string, immediate: boolean) => Promise<StoredCertificate | BarcodeProblem>;
-  /** Asks the API for the current state of a scanned QR code's ticket. Returns null without an answer. */
-  findByQrCode: (text: string) => Promise<StoredCertificate | null>;
-  findByShortCode: (code: string) => Promise<StoredCertificate | ShortCodeProblem>;
+    /**
+     * Asks the API for the ticket that has another shop's barcode.
+     * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
+     */
+    findByBarcode: (barcode: string, immediate: boolean) => Promise<StoredCertificate | BarcodeProblem>;
+    /** Asks the API for the current state of a scanned QR code's ticket. Returns null without an answer. */
+    findByQrCode: (text: string) => Promise<StoredCertificate | null>;
+    findByShortCode: (code: string) => Promise<StoredCertificate | ShortCodeProblem>;
   };
   readonly questions: {
-  /**
-   * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
-   * already, or `offline` if this device should answer by itself.
-   */
-  ask: (question: TallyRecord) => Promise<EventReply | 'asked' | 'offline'>;
+    /**
+     * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
+     * already, or `offline` if this device should answer by itself.
+     */
+    ask: (question: TallyRecord) => Promise<EventReply | 'asked' | 'offline'>;
   };
 }

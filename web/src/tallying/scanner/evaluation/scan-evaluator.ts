@@ -5,11 +5,25 @@ import { estimateApiTime } from '../../common/clock';
 import { recordAnswer, recordQuestion } from '../../scans/online-scan';
 import { isAnswered, resumeQuestion, withdrawQuestion } from '../../scans/questions';
 import { isRepeat } from '../../scans/repeats';
-import { hasUnconfirmedNote, previewScan, recordLocalScan, recordRefusal, requiresNoteConfirmation, type Scan } from '../../scans/scans';
+import {
+  hasUnconfirmedNote,
+  previewScan,
+  recordLocalScan,
+  recordRefusal,
+  requiresNoteConfirmation,
+  type Scan,
+} from '../../scans/scans';
 import { readVisitRecords } from '../../scans/visits';
 import { loadSnapshot } from '../../snapshot/storage';
 import { merge, mergeWithoutSaving, rememberCertificate } from '../../storage/certificates';
-import { checkRoom, openDatabase, type ActorsDb, type StoredCertificate, type StoredReader, type TallyRecord } from '../../storage/database';
+import {
+  checkRoom,
+  openDatabase,
+  type ActorsDb,
+  type StoredCertificate,
+  type StoredReader,
+  type TallyRecord,
+} from '../../storage/database';
 import { isStorageFull } from '../../storage/database-connection';
 import { isClockDoubt, withOffset } from '../session/device-clock';
 import { createResult } from './answered-result';
@@ -77,7 +91,8 @@ export class ScanEvaluator {
    * @returns The ticket with its name, or null if nothing was downloaded.
    */
   async downloadName({ attempt, certificate }: ScanResult): Promise<StoredCertificate | null> {
-    const found = attempt && certificate && (await this.codes.findCurrentData(attempt.certificate, certificate));
+    const found =
+      attempt && certificate && (await this.codes.findCurrentData(attempt.certificate, certificate));
     if (!found) return null;
     const db = await this.getDatabase();
     return rememberIfPossible(db, await loadSnapshot(db, this.session.reader), found);
@@ -149,7 +164,10 @@ export class ScanEvaluator {
         return this.decideLocally(db, checked);
       case 'depends-on-peers': {
         const mayBeStale = isRefusal(outcome.answer) && outcome.answer !== 'duplicate';
-        return this.decideLocally(db, mayBeStale ? await this.checker.checkWithFreshData(db, attempt) : checked);
+        return this.decideLocally(
+          db,
+          mayBeStale ? await this.checker.checkWithFreshData(db, attempt) : checked,
+        );
       }
     }
   }
@@ -265,7 +283,9 @@ export class ScanEvaluator {
       !hasUnconfirmedNote(checked.attempt, checked.certificate),
       (event) => this.interruptedScan.track(event),
     );
-    return record ? createResult(db, this.session.reader, checked, record, null) : { ...checked, tone: 'note', event: null };
+    return record
+      ? createResult(db, this.session.reader, checked, record, null)
+      : { ...checked, tone: 'note', event: null };
   }
 }
 

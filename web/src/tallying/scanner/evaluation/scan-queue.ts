@@ -1,11 +1,6 @@
 import { openDatabase, type Direction, type StoredCertificate } from '../../storage/database';
 import { runWithPriority } from '../../common/scan-priority';
-import {
-  isAnswered,
-  isOpenQuestion,
-  keepQuestionOpen,
-  questionLifetimeSeconds,
-} from '../../scans/questions';
+import { isAnswered, isOpenQuestion, keepQuestionOpen, questionLifetimeSeconds } from '../../scans/questions';
 import type { ReaderSession } from '../session/reader-session';
 import type { ScanAttempt, ScanResult } from './scan-result';
 import type { ScanResultView } from '../result/scan-result-view';

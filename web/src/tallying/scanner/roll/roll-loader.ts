@@ -3,7 +3,14 @@
  * including those of linked phones. It works in short steps, and takes none while a scan is being answered.
  */
 import { fold } from '../../admission/fold';
-import { createRollRule, findLastSeen, getSurnameKey, toStay, type RollState, type Stay } from '../../admission/roll';
+import {
+  createRollRule,
+  findLastSeen,
+  getSurnameKey,
+  toStay,
+  type RollState,
+  type Stay,
+} from '../../admission/roll';
 import type { Ticket } from '../../admission/rules';
 import { readHolder } from '../../certificates/ticket-holder';
 import { yieldThread, yieldToScans } from '../../common/scan-priority';
@@ -13,7 +20,13 @@ import { parseTicketLine } from '../../snapshot/format';
 import type { Snapshot } from '../../snapshot/snapshot';
 import { loadSnapshot } from '../../snapshot/storage';
 import { mergeWithSnapshot, readStoredCertificates } from '../../storage/certificates';
-import type { ActorsDb, SnapshotPage, StoredCertificate, StoredReader, TallyRecord } from '../../storage/database';
+import type {
+  ActorsDb,
+  SnapshotPage,
+  StoredCertificate,
+  StoredReader,
+  TallyRecord,
+} from '../../storage/database';
 import { DetailCollector, isSameDetail, listDetails, type Detail } from './roll-details';
 
 /** Selects the attendees to list. The counts cover every state and ticket type. */

@@ -10,7 +10,6 @@ import { loadSnapshot } from '../../snapshot/storage';
 import { loadOccupancy, saveCounters } from '../../storage/counters';
 import { isIncomplete, loadCursor } from '../../storage/cursors';
 import { openDatabase, runWithDatabase, type Direction, type StoredReader } from '../../storage/database';
-import { isStorageFull } from '../../storage/database-connection';
 import { findLinkEnd } from '../../storage/link-end';
 import { countPending } from '../../sync/outbox';
 import { applyPush } from '../../sync/scan-log';
@@ -170,7 +169,8 @@ export class ReaderSession implements SessionContext {
   /** Detects a jump of the device clock and waits until `now` has been corrected for it. */
   async correctForClockJump(): Promise<void> {
     const jump = this.clock.jumps.takeJumpSeconds();
-    if (jump !== 0) this.pendingClockCorrection = this.configuration.applyClockJump(jump).catch(console.error);
+    if (jump !== 0)
+      this.pendingClockCorrection = this.configuration.applyClockJump(jump).catch(console.error);
     await this.pendingClockCorrection;
   }
 

@@ -17,7 +17,6 @@ const pruneIntervalMs = 3_600_000;
 /** The configuration lists only the nearby sessions, so it ages even if nothing is changed. */
 const maxConfigurationAgeSeconds = 3_600;
 
-
 /**
  * The work of one round of the `SyncLoop`. Around the `Synchroniser`, it recovers from a full storage, refreshes an
  * outdated configuration, uploads the scans of earlier links and deletes old data.
@@ -93,7 +92,8 @@ export class SyncRound {
       // The end may have moved, so ask before the names are removed. A door that is still running uploads first,
       // because the API would reject its link without the scans that keep it open.
       const hasEnded = this.session.now >= ((await findLinkEnd(db, this.session.reader)) ?? Infinity);
-      if (hasEnded && !this.session.isApiDown && !this.configuration.rejection) await this.configuration.refresh();
+      if (hasEnded && !this.session.isApiDown && !this.configuration.rejection)
+        await this.configuration.refresh();
       this.configuration.needsRefresh = true;
     }
     // A full disk must not keep scans from being uploaded.
@@ -101,7 +101,8 @@ export class SyncRound {
     const result = await this.synchroniser.run(db, this.session.reader);
     const { snapshot } = await loadCursor(db, this.session.reader.uuid);
     // The snapshot may be newer than the configuration, if the notification of a change was lost.
-    if (snapshot && snapshot.kind !== this.session.reader.snapshotKind) this.configuration.needsRefresh = true;
+    if (snapshot && snapshot.kind !== this.session.reader.snapshotKind)
+      this.configuration.needsRefresh = true;
     // The database may have lost changes to the rules and keys too.
     const { id: epoch } = await loadEpochState(db, this.session.reader.uuid);
     if (epoch !== undefined && epoch !== this.session.reader.epoch) this.configuration.needsRefresh = true;

@@ -1,5 +1,10 @@
 import { toHex } from '../../../shared/text/hex';
-import { fetchCertificateByShortCode, fetchCertificateByBarcode, fetchCertificateByQrCode, fetchCertificateMetadata } from '../../api/certificate-requests';
+import {
+  fetchCertificateByShortCode,
+  fetchCertificateByBarcode,
+  fetchCertificateByQrCode,
+  fetchCertificateMetadata,
+} from '../../api/certificate-requests';
 import { isLinkRejection, type ApiFailure } from '../../api/request';
 import { loadSnapshot } from '../../snapshot/storage';
 import { findCertificate } from '../../storage/certificates';
@@ -26,7 +31,11 @@ export class TicketLookup {
   /** Returns a ticket after downloading the newest ones. Returns nothing while offline or during the first download. */
   async downloadNewTicket(certificate: string): Promise<StoredCertificate | undefined> {
     const db = await openDatabase();
-    if (this.session.isApiDown || isIncomplete(this.session.reader, await loadCursor(db, this.session.reader.uuid))) return undefined;
+    if (
+      this.session.isApiDown ||
+      isIncomplete(this.session.reader, await loadCursor(db, this.session.reader.uuid))
+    )
+      return undefined;
     await syncCertificates(db, this.session.reader, { maxPages: 1 });
     return this.findCertificate(certificate);
   }
@@ -45,7 +54,11 @@ export class TicketLookup {
 
   async findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem> {
     if (this.session.isApiDown) return 'unsynced-barcode';
-    const reply = await fetchCertificateByBarcode(this.session.reader.uuid, { barcode, immediate }, httpTimeoutMs);
+    const reply = await fetchCertificateByBarcode(
+      this.session.reader.uuid,
+      { barcode, immediate },
+      httpTimeoutMs,
+    );
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.session.reader.campaign.slug };
     if (reply.kind === 'refused')
       return this.handleLinkRejection(reply) ? 'unsynced-barcode' : 'unknown-barcode';
