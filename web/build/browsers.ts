@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { readCatalogs } from './translations/catalog.mjs';
 
-/** The oldest supported browsers. The rule for `.old-browser` in src/shared/styles/base.css must detect the same ones. */
+/**
+ * The oldest supported browsers. The rule for `.old-browser` in src/shared/styles/base.css must detect the same ones.
+ */
 const oldest = { safari: '16.4', chrome: '109', firefox: '121' };
 
 export const buildTarget = [

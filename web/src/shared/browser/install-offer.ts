@@ -1,4 +1,4 @@
-import { isIos, isIosHomeScreenApp } from '../../tallying/scanner/device/platform';
+import { isIos, isIosHomeScreenApp } from './platform';
 import { localData } from './site-data';
 
 interface InstallPromptEvent extends Event {

@@ -1,6 +1,6 @@
 import { deleteDB, openDB } from 'idb';
 import { Connection } from '../peers/connection';
-import { isIosHomeScreenApp } from '../scanner/device/platform';
+import { isIosHomeScreenApp } from '../../shared/browser/platform';
 import type { ScreenWakeLock } from '../scanner/device/screen-wake-lock';
 import { registerServiceWorker } from '../../shared/browser/service-worker';
 import type { Outcome } from './outcomes';
