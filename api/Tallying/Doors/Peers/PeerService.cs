@@ -118,7 +118,7 @@ internal sealed class PeerService(
             var request = new SyncRequest(
                 [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
                 AfterPosition: 0,
-                UsesNumericCursor: false,
+                Protocol2Dialect.Instance,
                 ReaderNow: null,
                 PageSize: 0,
                 HasMoreScans: true,

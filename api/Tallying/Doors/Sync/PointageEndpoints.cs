@@ -138,7 +138,7 @@ internal static class PointageEndpoints
                 : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
         var reply = await sync.RunAsync(reader, request, http, waited, http.RequestAborted);
-        var recipient = SyncRecipient.Create(reader, request, reply.Outcome);
+        var recipient = SyncRecipient.Create(reader, request.Dialect, reply.Outcome);
         return TallyProblems.FromStatus(reply.Outcome.Status)?.ToResult()
             ?? Envelope.WriteSuccess(json => SyncResponseWriter.WriteProperties(json, reply, recipient, "timestamp"));
     }

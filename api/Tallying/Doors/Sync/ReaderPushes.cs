@@ -4,10 +4,9 @@ using System.Runtime.CompilerServices;
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Converts the pushes from a reader grain into SignalR messages for the reader's pages.</summary>
-/// <param name="supportsZones">Whether the pages use protocol 2. Other pages get only their zone's events.</param>
 internal sealed class ReaderPushes(
     Guid reader,
-    bool supportsZones,
+    SyncDialect dialect,
     IGrainFactory grains,
     ReaderConfiguration configurations,
     TimeProvider time
@@ -20,7 +19,7 @@ internal sealed class ReaderPushes(
 
     private static readonly SerializedHubMessage s_syncRequiredMessage = SerializeEvents(
         new EventsPush([], More: true),
-        new SyncRecipient(Guid.Empty, OnlyZone: null)
+        new SyncRecipient(Guid.Empty, Protocol2Dialect.Instance, OnlyZone: null)
     )!;
 
     /// <summary>
@@ -35,14 +34,14 @@ internal sealed class ReaderPushes(
     private int _pendingConfigurationChanges;
     private volatile CachedZone? _zone;
 
-    public int ProtocolVersion => supportsZones ? SyncRequest.ZonesProtocol : 1;
+    public int ProtocolVersion => dialect.Protocol;
 
     public SerializedHubMessage? ReloadMessage => s_syncRequiredMessage;
 
     public async ValueTask<SerializedHubMessage?> SerializeAsync(Push push) =>
         push switch
         {
-            EventsPush events => GetSharedMessage(events, supportsZones ? null : await GetZoneAsync()),
+            EventsPush events => GetSharedMessage(events, dialect.ListsAllZones ? null : await GetZoneAsync()),
             ConflictPush { Conflict: var conflict } => HubMessages.CreateObjectInvocation("Conflict", json =>
             {
                 json.WriteString("event", conflict.EventId);
@@ -50,17 +49,17 @@ internal sealed class ReaderPushes(
                 SyncResponseWriter.WriteFirstScan(json, conflict.First, reader);
             }),
             CountersPush { Counters: var counters } => HubMessages.CreateObjectInvocation("Counters", json =>
-                SyncResponseWriter.WriteCounters(json, counters, supportsZones)
+                SyncResponseWriter.WriteCounters(json, counters, dialect)
             ),
             ConfigurationPush => await LoadConfigurationAsync(),
             _ => null,
         };
 
-    private static SerializedHubMessage? GetSharedMessage(EventsPush push, string? onlyZone) =>
+    private SerializedHubMessage? GetSharedMessage(EventsPush push, string? onlyZone) =>
         s_serializedPushes
             .GetValue(push, static _ => new(concurrencyLevel: 1, capacity: 2))
             .GetOrAdd(
-                new SyncRecipient(Guid.Empty, onlyZone),
+                new SyncRecipient(Guid.Empty, dialect, onlyZone),
                 static (recipient, events) => SerializeEvents(events, recipient),
                 push
             );
@@ -72,7 +71,7 @@ internal sealed class ReaderPushes(
     /// </remarks>
     private static SerializedHubMessage? SerializeEvents(EventsPush push, SyncRecipient recipient)
     {
-        if (!push.More && push.Events.All(logged => recipient.GetListedType(logged) is null))
+        if (!push.More && push.Events.All(logged => recipient.Dialect.GetListedType(logged, recipient) is null))
         {
             return null;
         }

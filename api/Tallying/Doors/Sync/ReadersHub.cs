@@ -23,14 +23,14 @@ internal sealed class ReadersHub(
     {
         var query = Context.GetHttpContext()!.Request.Query;
         var id = GetReaderId(Context.GetHttpContext()!);
-        var supportsZones =
-            int.TryParse(query["protocol"].ToString(), CultureInfo.InvariantCulture, out var protocol)
-            && protocol >= SyncRequest.ZonesProtocol;
-        Context.Items[typeof(ReadersHub)] = new ConnectedPage(id, supportsZones);
+        var dialect = int.TryParse(query["protocol"].ToString(), CultureInfo.InvariantCulture, out var protocol)
+            ? SyncDialect.ForProtocol(protocol)
+            : Protocol1Dialect.Instance;
+        Context.Items[typeof(ReadersHub)] = new ConnectedPage(id, dialect);
         await groups.SubscribeAsync(
             Context.Features.GetRequiredFeature<HubConnectionContext>(),
             grains.GetReaderGrain(id),
-            new ReaderPushes(id, supportsZones, grains, configurations, time)
+            new ReaderPushes(id, dialect, grains, configurations, time)
         );
     }
 
@@ -50,7 +50,7 @@ internal sealed class ReadersHub(
         var result = (await RunAsync(request)).Outcome.Results[0];
         return BuildJsonObject(json =>
         {
-            SyncResponseWriter.WriteOutcome(json, result, request.SupportsZones || Page.SupportsZones);
+            SyncResponseWriter.WriteOutcome(json, result, request.Dialect.WithProtocol(Page.Dialect.Protocol));
             SyncResponseWriter.WriteFirstScan(json, result.First, Page.Reader);
         });
     }
@@ -66,11 +66,12 @@ internal sealed class ReadersHub(
             throw HubProblems.CreateException(Problem.Invalid, Verbatim(error));
         }
 
-        request = request with { SupportsZones = request.SupportsZones || Page.SupportsZones };
+        request = request with { Dialect = request.Dialect.WithProtocol(Page.Dialect.Protocol) };
         var reply = await RunAsync(request);
 
         // The hub always returns an opaque cursor, even if it was given a number.
-        var recipient = SyncRecipient.Create(Page.Reader, request, reply.Outcome) with { UsesNumericCursor = false };
+        var dialect = SyncDialect.ForProtocol(request.Dialect.Protocol);
+        var recipient = SyncRecipient.Create(Page.Reader, dialect, reply.Outcome);
         return BuildJsonObject(json => SyncResponseWriter.WriteProperties(json, reply, recipient, "cursor"));
     }
 
@@ -131,6 +132,6 @@ internal sealed class ReadersHub(
         };
     }
 
-    /// <param name="SupportsZones">Whether the hub URL had <c>protocol=2</c>.</param>
-    private sealed record ConnectedPage(Guid Reader, bool SupportsZones);
+    /// <param name="Dialect">The protocol that the hub URL announced.</param>
+    private sealed record ConnectedPage(Guid Reader, SyncDialect Dialect);
 }

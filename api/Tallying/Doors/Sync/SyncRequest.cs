@@ -2,15 +2,12 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>A validated sync request from a reader page.</summary>
 /// <param name="AfterPosition">The log position after which to list events, or 0 if the client has no cursor.</param>
-/// <param name="UsesNumericCursor">Whether the sender uses a numeric cursor, as Passerelle's reader page does.</param>
+/// <param name="Dialect">The dialect in which the client has written the request.</param>
 /// <param name="ReaderNow">The reader's clock when it sent the request, if provided.</param>
 /// <param name="PageSize">The maximum number of events to return, or 0 for none.</param>
 /// <param name="HasMoreScans">Whether the reader's upload continues in another request.</param>
 /// <param name="UnsentScanCount">The number of scans still queued on the device, if provided.</param>
 /// <param name="IsRelayed">Whether another reader's phone relayed the scans.</param>
-/// <param name="SupportsZones">
-/// Whether the client uses protocol 2. It then receives the events of all zones, with their terms.
-/// </param>
 /// <param name="Barcodes">
 /// The barcodes of the scans that name no certificate, by index in <paramref name="Scans"/>. Null if there are none.
 /// </param>
@@ -23,13 +20,12 @@ namespace Actors.Api.Tallying.Doors;
 internal sealed record SyncRequest(
     ImmutableArray<ScanReport> Scans,
     long AfterPosition,
-    bool UsesNumericCursor,
+    SyncDialect Dialect,
     DateTimeOffset? ReaderNow,
     int PageSize,
     bool HasMoreScans,
     int? UnsentScanCount = null,
     bool IsRelayed = false,
-    bool SupportsZones = false,
     IReadOnlyDictionary<int, string>? Barcodes = null,
     bool IsResent = false,
     string? Receipt = null,
@@ -43,14 +39,7 @@ internal sealed record SyncRequest(
     public const int DefaultPageSize = 500;
     public const int MaxPageSize = 1_000;
 
-    /// <summary>The first value of the <c>protocol</c> parameter that knows about zones and entry rules.</summary>
-    public const int ZonesProtocol = 2;
-
     /// <summary>Returns the query for the campaign's new events, or null if the client wants none.</summary>
-    public ListEvents? ToEventQuery()
-    {
-        // To apply a policy such as "ten entries" offline, a page needs the scans of earlier days too.
-        var after = SupportsZones ? Math.Max(AfterPosition, LogCursors.Start) : AfterPosition;
-        return PageSize > 0 ? new ListEvents(after, PageSize) : null;
-    }
+    public ListEvents? ToEventQuery() =>
+        PageSize > 0 ? new ListEvents(Dialect.GetListStart(AfterPosition), PageSize) : null;
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
+using static Actors.Api.Tallying.Doors.SyncJson;
 
 namespace Actors.Api.Tallying.Doors;
 
@@ -8,12 +9,6 @@ namespace Actors.Api.Tallying.Doors;
 internal static class SyncRequestParser
 {
     private const int MaxUnsentScans = 10_000_000;
-    private const int MaxOverrides = 16;
-
-    private const string OverridableRefusals =
-        "revoked, blocked, expired, early, wrong-type, wrong-time, closed, duplicate, full";
-
-    private const string Refusals = $"{OverridableRefusals}, declined, unknown, foreign, forged, direction";
 
     private static readonly JsonDocumentOptions s_options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
@@ -84,8 +79,8 @@ internal static class SyncRequestParser
             throw new FormatException("The body must be a JSON object.");
         }
 
-        var (after, isNumeric) = ReadCursor(body);
-        var scans = ReadScans(body, isNumeric, out var barcodes);
+        var (after, dialect) = ReadCursor(body);
+        var scans = ReadScans(body, dialect, out var barcodes);
         var isResent = IsTrue(body, "resent");
         if (isResent && (barcodes is not null || scans.Any(LacksAnswer)))
         {
@@ -95,15 +90,16 @@ internal static class SyncRequestParser
             );
         }
 
+        var readerNow = ReadTime(body, "now");
+        var pageSize = ReadLimit(body);
         return new SyncRequest(
             scans,
             after,
-            isNumeric,
-            ReadTime(body, "now"),
-            ReadLimit(body),
+            dialect.WithProtocol(ReadProtocol(body)),
+            readerNow,
+            pageSize,
             IsTrue(body, "more"),
             ReadUnsentCount(body),
-            SupportsZones: ReadProtocol(body) >= SyncRequest.ZonesProtocol,
             Barcodes: barcodes,
             IsResent: isResent,
             Receipt: ReadString(GetOptionalProperty(body, "receipt"))
@@ -115,15 +111,15 @@ internal static class SyncRequestParser
 
     private static SyncRequest ReadSingleScan(JsonElement item)
     {
-        var scan = ReadScan(item, usesNumericCursor: false, out var barcode);
+        var scan = ScanParser.Read(item, Protocol1Dialect.Instance, out var barcode);
+        var readerNow = ReadTime(item, "now");
         return new SyncRequest(
             [scan],
             AfterPosition: 0,
-            UsesNumericCursor: false,
-            ReadTime(item, "now"),
+            SyncDialect.ForProtocol(ReadProtocol(item)),
+            readerNow,
             PageSize: 0,
             IsTrue(item, "more"),
-            SupportsZones: ReadProtocol(item) >= SyncRequest.ZonesProtocol,
             Barcodes: barcode is null ? null : new Dictionary<int, string> { [0] = barcode }
         );
     }
@@ -175,7 +171,7 @@ internal static class SyncRequestParser
 
     private static ImmutableArray<ScanReport> ReadScans(
         JsonElement body,
-        bool usesNumericCursor,
+        SyncDialect dialect,
         out Dictionary<int, string>? barcodes
     )
     {
@@ -200,7 +196,7 @@ internal static class SyncRequestParser
         {
             foreach (var item in events.EnumerateArray())
             {
-                var scan = ReadScan(item, usesNumericCursor, out var barcode);
+                var scan = ScanParser.Read(item, dialect, out var barcode);
                 if (barcode is not null)
                 {
                     barcodes ??= [];
@@ -218,7 +214,8 @@ internal static class SyncRequestParser
         return scans.MoveToImmutable();
     }
 
-    private static (long After, bool IsNumeric) ReadCursor(JsonElement body)
+    /// <summary>Reads the cursor, whose form shows whether the client speaks Passerelle's dialect.</summary>
+    private static (long After, SyncDialect Dialect) ReadCursor(JsonElement body)
     {
         if (
             !body.TryGetProperty("since", out var since)
@@ -226,230 +223,22 @@ internal static class SyncRequestParser
             && !body.TryGetProperty("timestamp", out since)
         )
         {
-            return default;
+            return (0, Protocol1Dialect.Instance);
         }
 
         var after = 0L;
         return since.ValueKind switch
         {
-            JsonValueKind.Null => default,
-            JsonValueKind.Number when Cursors.TryParseSeconds(since.GetRawText(), out after) => (after, true),
-            JsonValueKind.String when Cursors.TryParse(since.GetString(), out after) => (after, false),
+            JsonValueKind.Null => (0, Protocol1Dialect.Instance),
+            JsonValueKind.Number when Cursors.TryParseSeconds(since.GetRawText(), out after) => (
+                after,
+                PasserelleDialect.Instance
+            ),
+            JsonValueKind.String when Cursors.TryParse(since.GetString(), out after) => (
+                after,
+                Protocol1Dialect.Instance
+            ),
             _ => throw new FormatException("'since' must be a cursor from an earlier response or a number of seconds."),
         };
-    }
-
-    /// <summary>
-    /// Parses one scan event: an entry, an exit, an undo, a conflict resolution or a scan that the phone rejected.
-    /// </summary>
-    /// <param name="barcode">The barcode that the event has instead of a certificate, or null.</param>
-    private static ScanReport ReadScan(JsonElement item, bool usesNumericCursor, out string? barcode)
-    {
-        if (item.ValueKind != JsonValueKind.Object)
-        {
-            throw new FormatException("An event must be a JSON object.");
-        }
-
-        var type = ReadType(item);
-        var answer = ReadAnswer(item, type);
-        if (type == TallyEventType.Seen && answer is not (null or ScanAnswer.Ask or ScanAnswer.Admitted))
-        {
-            // The door's refusal is stored as it is, even without a certificate or against the reader's direction.
-            type = TallyEventType.Refused;
-        }
-
-        if (answer is null && usesNumericCursor && (type is TallyEventType.Seen or TallyEventType.Exit))
-        {
-            // Such a client never waits for the API. It has already let the visitor through.
-            answer = DoorAnswers.GetAccepting(type);
-        }
-
-        var certificate = ReadCertificate(item, type, out barcode);
-        var eventId = ReadUuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
-        var time = ReadTime(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
-        Guid? related = null;
-        if (type is TallyEventType.Undo or TallyEventType.Resolve)
-        {
-            related = ReadUuid(item, "related", "related")
-                ?? throw new FormatException("'related' must be the UUID of the event to undo or resolve.");
-        }
-
-        return new ScanReport(
-            eventId,
-            certificate,
-            time,
-            IsTrue(item, "offline"),
-            type,
-            related,
-            answer,
-            ReadZone(item),
-            type == TallyEventType.Seen ? ReadOverride(item) : null
-        );
-    }
-
-    private static TallyEventType ReadType(JsonElement item)
-    {
-        if (GetOptionalProperty(item, "type") is not { } name)
-        {
-            return TallyEventType.Seen;
-        }
-
-        return ReadString(name) switch
-        {
-            "seen" => TallyEventType.Seen,
-            "exit" => TallyEventType.Exit,
-            "undo" => TallyEventType.Undo,
-            "resolve" => TallyEventType.Resolve,
-            "refused" => TallyEventType.Refused,
-            _ => throw new FormatException("'type' must be seen, exit, undo, resolve or refused."),
-        };
-    }
-
-    private static Guid ReadCertificate(JsonElement item, TallyEventType type, out string? barcode)
-    {
-        barcode = null;
-        if (ReadUuid(item, "certificate", "certificate_uuid") is { } certificate)
-        {
-            return certificate;
-        }
-
-        var hasCertificate = GetOptionalProperty(item, "certificate") is not null;
-        if (!hasCertificate && GetOptionalProperty(item, "barcode") is { } value)
-        {
-            // A door can scan anything. A text that cannot be a barcode is unknown, and must not fail the request.
-            barcode = ReadString(value) ?? throw new FormatException("'barcode' must be a string.");
-            return Guid.Empty;
-        }
-
-        // A refused scan may omit the certificate, because a forged QR code does not identify one.
-        if (!hasCertificate && type == TallyEventType.Refused)
-        {
-            return Guid.Empty;
-        }
-
-        var sent = GetOptionalProperty(item, "certificate") ?? GetOptionalProperty(item, "certificate_uuid");
-        var hint = QrTextHint.AppliesTo(ReadString(sent)) ? $" {QrTextHint.Message}" : "";
-        throw new FormatException($"'certificate' must be a UUID.{hint}");
-    }
-
-    /// <summary>Reads what the door said. Only a refused scan always has an answer.</summary>
-    private static ScanAnswer? ReadAnswer(JsonElement item, TallyEventType type)
-    {
-        if (GetOptionalProperty(item, "answer") is not { } value)
-        {
-            return type == TallyEventType.Refused ? ReadReason(item) : null;
-        }
-
-        var answer = WireNames.ReadAnswer(value);
-        var isTurnedAway = answer == ScanAnswer.Unconfirmed || answer?.IsRefusal() is true;
-        return type switch
-        {
-            TallyEventType.Seen when isTurnedAway || answer is ScanAnswer.Ask or ScanAnswer.Admitted => answer,
-            TallyEventType.Seen => throw new FormatException(
-                $"The 'answer' of an entry must be one of: ask, admitted, unconfirmed, {Refusals}."
-            ),
-            TallyEventType.Exit
-                when answer is ScanAnswer.Ask or ScanAnswer.Left or ScanAnswer.Absent or ScanAnswer.Unconfirmed =>
-                answer,
-            TallyEventType.Exit => throw new FormatException(
-                "The 'answer' of an exit must be one of: ask, left, absent, unconfirmed."
-            ),
-            TallyEventType.Refused when isTurnedAway => answer,
-            TallyEventType.Refused => throw new FormatException(
-                $"The 'answer' of a refused scan must be one of: unconfirmed, {Refusals}."
-            ),
-            _ => null,
-        };
-    }
-
-    /// <summary>Reads <c>reason</c>, which a refused scan may have in place of <c>answer</c>.</summary>
-    private static ScanAnswer ReadReason(JsonElement item)
-    {
-        var reason = GetOptionalProperty(item, "reason") is { } value ? WireNames.ReadAnswer(value) : null;
-        return reason is { } refusal && refusal.IsRefusal()
-            ? refusal
-            : throw new FormatException($"A refused scan needs an 'answer' or a 'reason', one of: {Refusals}.");
-    }
-
-    private static string? ReadZone(JsonElement item)
-    {
-        if (GetOptionalProperty(item, "zone") is not { } value)
-        {
-            return null;
-        }
-
-        // Fast path: most scans are in the main zone, which needs no new string.
-        if (value.ValueKind == JsonValueKind.String && value.ValueEquals(Zone.MainId))
-        {
-            return Zone.MainId;
-        }
-
-        var zone = ReadString(value);
-        return TextRules.IsSlug(zone)
-            ? zone
-            : throw new FormatException("'zone' must be 1 to 64 characters from a-z, 0-9, - and _.");
-    }
-
-    /// <summary>Reads the refusals that a supervisor waived, without duplicates. Returns null for none.</summary>
-    private static ScanAnswer[]? ReadOverride(JsonElement item)
-    {
-        if (GetOptionalProperty(item, "override") is not { } list)
-        {
-            return null;
-        }
-
-        if (list.ValueKind != JsonValueKind.Array || list.GetArrayLength() > MaxOverrides)
-        {
-            throw new FormatException($"'override' must be an array of at most {MaxOverrides} refusals.");
-        }
-
-        return list.GetArrayLength() == 0 ? null : [.. list.EnumerateArray().Select(ReadOverridableRefusal).Distinct()];
-    }
-
-    private static ScanAnswer ReadOverridableRefusal(JsonElement value) =>
-        WireNames.ReadAnswer(value) is { } refusal && refusal.CanBeOverridden()
-            ? refusal
-            : throw new FormatException($"'override' may contain only: {OverridableRefusals}.");
-
-    private static JsonElement? GetOptionalProperty(JsonElement item, string name) =>
-        item.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
-
-    private static bool IsTrue(JsonElement item, string name) =>
-        item.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
-
-    private static string? ReadString(JsonElement? value) =>
-        value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
-
-    /// <summary>Reads an optional time, given in seconds since the Unix epoch.</summary>
-    private static DateTimeOffset? ReadTime(JsonElement item, string name)
-    {
-        if (GetOptionalProperty(item, name) is not { } value)
-        {
-            return null;
-        }
-
-        if (value.ValueKind != JsonValueKind.Number || !value.TryGetDouble(out var seconds))
-        {
-            throw new FormatException($"'{name}' must be a number of seconds.");
-        }
-
-        return Times.FromUnixSeconds(seconds);
-    }
-
-    private static Guid? ReadUuid(JsonElement item, string name, string passerelleName)
-    {
-        var exists = item.TryGetProperty(name, out var value) || item.TryGetProperty(passerelleName, out value);
-        if (!exists || value.ValueKind != JsonValueKind.String)
-        {
-            return null;
-        }
-
-        // Fast path: TryGetGuid parses the usual hyphenated form without allocating a string.
-        if (value.TryGetGuid(out var uuid) && uuid != Guid.Empty)
-        {
-            return uuid;
-        }
-
-        return Uuids.TryParse(value.GetString(), out uuid) ? uuid : null;
     }
 }

@@ -1,6 +1,7 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Writes the JSON of sync responses and push messages for reader pages, over HTTP and SignalR.</summary>
+/// <remarks>It writes what all clients share, and leaves the rest to their <see cref="SyncDialect"/>.</remarks>
 internal static class SyncResponseWriter
 {
     private const string WrongDirectionReason = "direction";
@@ -11,15 +12,7 @@ internal static class SyncResponseWriter
         var outcome = reply.Outcome;
         var page = outcome.Events!;
         json.WritePropertyName(cursorName);
-        if (recipient.UsesNumericCursor)
-        {
-            json.WriteRawValue(Cursors.FormatSeconds(page.Cursor), skipInputValidation: true);
-        }
-        else
-        {
-            json.WriteStringValue(Cursors.Format(page.Cursor));
-        }
-
+        recipient.Dialect.WriteCursor(json, page.Cursor);
         json.WriteBoolean("more", page.More);
         if (page.HasGap)
         {
@@ -36,7 +29,7 @@ internal static class SyncResponseWriter
         {
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
-            WriteOutcome(json, result, recipient.SupportsZones);
+            WriteOutcome(json, result, recipient.Dialect);
             WriteFirstScan(json, result.First, recipient.Reader, "reader_name", "timestamp");
             json.WriteEndObject();
         }
@@ -45,7 +38,7 @@ internal static class SyncResponseWriter
         if (outcome.Counters is { } counters)
         {
             json.WriteStartObject("counters");
-            WriteCounters(json, counters, recipient.SupportsZones);
+            WriteCounters(json, counters, recipient.Dialect);
             json.WriteEndObject();
         }
 
@@ -61,8 +54,7 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>Writes the outcome of one scan.</summary>
-    /// <param name="supportsZones">See <see cref="SyncRequest.SupportsZones"/>.</param>
-    public static void WriteOutcome(Utf8JsonWriter json, ScanResult result, bool supportsZones)
+    public static void WriteOutcome(Utf8JsonWriter json, ScanResult result, SyncDialect dialect)
     {
         json.WriteString("outcome", ScanOutcomes.Format(result.Summary));
         WriteAnswer(json, result.Stored?.Answer);
@@ -86,23 +78,7 @@ internal static class SyncResponseWriter
             json.WriteString("reason", WrongDirectionReason);
         }
 
-        if (!supportsZones || result.Stored is not { } stored)
-        {
-            return;
-        }
-
-        json.WriteString("zone", stored.ZoneId);
-        json.WriteNumber("timestamp", Times.ToUnixSeconds(stored.Time));
-        if (stored.Answer == ScanAnswer.Admitted)
-        {
-            WriteTerms(json, stored.Terms);
-            WriteOverride(json, stored.Override);
-        }
-
-        if (result.Certificate is { } certificate)
-        {
-            ReaderCertificates.WriteTicket(json, certificate);
-        }
+        dialect.WriteOutcomeDetails(json, result);
     }
 
     /// <summary>Writes the <c>events</c> property, with the events that the recipient can interpret.</summary>
@@ -111,7 +87,7 @@ internal static class SyncResponseWriter
         json.WriteStartArray("events");
         foreach (var logged in events)
         {
-            if (recipient.GetListedType(logged) is { } type)
+            if (recipient.Dialect.GetListedType(logged, recipient) is { } type)
             {
                 WriteEvent(json, logged, type, recipient);
             }
@@ -144,8 +120,7 @@ internal static class SyncResponseWriter
     }
 
     /// <summary>Writes the occupancy counters. The top-level counts are those of the main zone.</summary>
-    /// <param name="supportsZones">See <see cref="SyncRequest.SupportsZones"/>.</param>
-    public static void WriteCounters(Utf8JsonWriter json, CampaignCounters counters, bool supportsZones)
+    public static void WriteCounters(Utf8JsonWriter json, CampaignCounters counters, SyncDialect dialect)
     {
         WriteCounts(json, counters.Inside, counters.Entries, counters.Exits, counters.Capacity);
         json.WriteNumber("countedAt", Times.ToUnixSeconds(counters.CountedAt));
@@ -160,16 +135,7 @@ internal static class SyncResponseWriter
         }
 
         json.WriteEndArray();
-        if (supportsZones)
-        {
-            json.WriteStartObject("zones");
-            foreach (var zone in counters.Zones)
-            {
-                WriteZoneCount(json, zone, counters.CountedAt);
-            }
-
-            json.WriteEndObject();
-        }
+        dialect.WriteCounterDetails(json, counters);
     }
 
     private static void WriteEvent(Utf8JsonWriter json, TallyEvent logged, TallyEventType type, SyncRecipient recipient)
@@ -214,17 +180,7 @@ internal static class SyncResponseWriter
             json.WriteString("gate", gate);
         }
 
-        if (recipient.SupportsZones)
-        {
-            var hasTerms = logged.Answer == ScanAnswer.Admitted || logged.Type == TallyEventType.Amend;
-            WriteTerms(json, hasTerms ? logged.Terms : null);
-            WriteOverride(json, logged.Override);
-            if (logged.ReaderId == Guid.Empty)
-            {
-                json.WriteBoolean("staff", true);
-            }
-        }
-
+        recipient.Dialect.WriteEventDetails(json, logged);
         json.WriteEndObject();
     }
 
@@ -233,15 +189,6 @@ internal static class SyncResponseWriter
         if (answer is { } given)
         {
             json.WriteString("answer", WireNames.Format(given));
-        }
-    }
-
-    private static void WriteTerms(Utf8JsonWriter json, EntryTerms? terms)
-    {
-        if (terms is not null)
-        {
-            json.WritePropertyName("terms");
-            WriteTermsValue(json, terms);
         }
     }
 
@@ -278,15 +225,6 @@ internal static class SyncResponseWriter
         json.WriteEndObject();
     }
 
-    private static void WriteOverride(Utf8JsonWriter json, ScanAnswer[]? refusals)
-    {
-        if (refusals is not null)
-        {
-            json.WritePropertyName("override");
-            WriteOverrideValue(json, refusals);
-        }
-    }
-
     public static void WriteOverrideValue(Utf8JsonWriter json, ScanAnswer[] refusals)
     {
         json.WriteStartArray();
@@ -298,27 +236,7 @@ internal static class SyncResponseWriter
         json.WriteEndArray();
     }
 
-    private static void WriteZoneCount(Utf8JsonWriter json, ZoneCount count, DateTimeOffset countedAt)
-    {
-        json.WriteStartObject(count.Zone);
-        WriteCounts(json, count.GetInsideAt(countedAt), count.Entries, count.Exits, count.Capacity);
-        json.WriteStartArray("checkOuts");
-        foreach (var stay in count.Stays)
-        {
-            if (stay.Until is { } until && until > countedAt)
-            {
-                json.WriteStartObject();
-                json.WriteNumber("at", Times.ToUnixSeconds(until));
-                json.WriteNumber("count", stay.Count);
-                json.WriteEndObject();
-            }
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
-
-    private static void WriteCounts(Utf8JsonWriter json, long inside, long entries, long exits, int? capacity)
+    public static void WriteCounts(Utf8JsonWriter json, long inside, long entries, long exits, int? capacity)
     {
         json.WriteNumber("inside", inside);
         json.WriteNumber("entries", entries);

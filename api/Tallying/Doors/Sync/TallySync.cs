@@ -97,7 +97,7 @@ internal sealed class TallySync(
             ReportHealth(readerId, request, outcome);
         }
 
-        ThrowIfUnconfirmedForNumericCursor(request, outcome.Results);
+        ThrowIfIncomplete(request, outcome.Results);
         return new SyncReply(
             outcome,
             epoch,
@@ -208,7 +208,7 @@ internal sealed class TallySync(
             );
             var batch = new ScanBatch((part, deadline) => router.SyncAsync(readerId, part, deadline), command, time);
             var outcome =
-                request.UsesNumericCursor && !isDoorWaiting
+                request.Dialect.NeedsAllScansConfirmed && !isDoorWaiting
                     ? await batch.SendWhileProgressingAsync(timeout, cancellationToken)
                     : await batch.SendAsync(timeout);
             results = results.AddRange(outcome.Results);
@@ -276,10 +276,9 @@ internal sealed class TallySync(
         return reader;
     }
 
-    /// <remarks>Passerelle's page treats any successful response as confirmation that every scan was stored.</remarks>
-    private static void ThrowIfUnconfirmedForNumericCursor(SyncRequest request, ImmutableArray<ScanResult> results)
+    private static void ThrowIfIncomplete(SyncRequest request, ImmutableArray<ScanResult> results)
     {
-        if (request.UsesNumericCursor && results.Any(static result => !result.IsConfirmed))
+        if (request.Dialect.NeedsAllScansConfirmed && results.Any(static result => !result.IsConfirmed))
         {
             throw new DependencyUnavailableException("Not every scan could be stored.");
         }

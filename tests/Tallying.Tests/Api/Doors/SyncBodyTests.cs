@@ -23,7 +23,8 @@ public sealed class SyncBodyTests
             [1706137620.5m, 1_000_000_000m],
             request.Scans.Select(scan => Times.ToUnixSeconds(scan.ReaderTime))
         );
-        Assert.Equal((100, true, false), (request.PageSize, request.HasMoreScans, request.UsesNumericCursor));
+        Assert.Equal((100, true), (request.PageSize, request.HasMoreScans));
+        Assert.Same(Protocol1Dialect.Instance, request.Dialect);
         Assert.Equal(1706137621.25m, Times.ToUnixSeconds(request.ReaderNow!.Value));
     }
 
@@ -62,6 +63,17 @@ public sealed class SyncBodyTests
     {
         Assert.False(SyncRequestParser.TryParse(CreateBody(members, "null"), out _, out var error));
         Assert.Contains($"'{property}'", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("{}", 1, false)]
+    [InlineData("""{"protocol":3}""", 2, false)]
+    [InlineData("""{"timestamp":0}""", 1, true)]
+    [InlineData("""{"protocol":2,"since":0}""", 2, true)]
+    public void TryParse_CursorAndProtocol_ChooseTheDialect(string body, int protocol, bool isPasserelle)
+    {
+        Assert.True(SyncRequestParser.TryParse(ToSequence(Encoding.UTF8.GetBytes(body)), out var request, out _));
+        Assert.Equal((protocol, isPasserelle), (request.Dialect.Protocol, request.Dialect is PasserelleDialect));
     }
 
     [Theory]

@@ -58,7 +58,7 @@ public sealed class LogReceiptTests
         bool advances
     )
     {
-        var request = new SyncRequest([], 0, UsesNumericCursor: false, ReaderNow: null, PageSize: 1, more, unsent);
+        var request = new SyncRequest([], 0, Protocol2Dialect.Instance, ReaderNow: null, PageSize: 1, more, unsent);
         ImmutableArray<ScanResult> results = isUnconfirmed ? [new(Guid.NewGuid(), Summary: null, First: null)] : [];
         var now = s_noon.AddDays(1);
 
