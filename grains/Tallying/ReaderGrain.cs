@@ -15,10 +15,13 @@ internal sealed partial class ReaderGrain(
     EntryRulesCache rules,
     ReaderGossip gossip,
     SyncProcessor sync,
+    ITallyLog tallyLog,
+    ConflictNotifier conflictNotifier,
     SpeedMonitor speed,
     DeviceTracker devices,
     LinkEndTracker linkEnds,
     LocalScanGateway gateway,
+    TallyingInstruments instruments,
     TimeProvider time,
     ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IMayBeEmpty, IMovesWithCampaign
@@ -211,21 +214,11 @@ internal sealed partial class ReaderGrain(
         ImmutableArray<ScanResult> results = [];
         if (command.Events.IsEmpty)
         {
-            sync.ProcessEmptyBatch(_syncTracker, speed, command, now);
+            RecordEmptyBatch(command, now);
         }
         else
         {
-            results = await sync.ProcessScansAsync(
-                this,
-                _reader!,
-                _syncTracker,
-                speed,
-                gossip,
-                command,
-                lateUntil: null,
-                now,
-                cancellationToken
-            );
+            results = await StoreScansAsync(command, lateUntil: null, now, cancellationToken);
         }
 
         await TrackDeviceAsync(command, results, now);
@@ -313,6 +306,67 @@ internal sealed partial class ReaderGrain(
         return now >= end?.At ? reader with { ReopenedAt = now } : reader;
     }
 
+    /// <summary>Returns one result per scan, in the order of the command.</summary>
+    /// <param name="lateUntil">See <see cref="ScanLimits.LateUntil"/>.</param>
+    private async Task<ImmutableArray<ScanResult>> StoreScansAsync(
+        SyncScans command,
+        DateTimeOffset? lateUntil,
+        DateTimeOffset now,
+        CancellationToken deadline
+    )
+    {
+        instruments.ScansPerBatch.Record(command.Events.Length);
+        var reader = _reader!.AsOf(now);
+        if (!_syncTracker.IsInitialized)
+        {
+            _syncTracker.SetLastSync(await tallyLog.FindLastSyncAsync(reader.Id).WaitAsync(deadline));
+            speed.MarkCaughtUp(_syncTracker.LastSyncAt ?? DateTimeOffset.MinValue);
+        }
+
+        var loss = await sync.FindLossAsync(reader, command, deadline);
+        var lastSync = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
+        var isOverAllowance = speed.IsOverAllowance(reader, now);
+        var limits = new ScanLimits(lastSync, _syncTracker.LastFinishedSyncAt, loss, isOverAllowance, lateUntil);
+        var scans = ScanIntake.Receive(reader, command, limits, now);
+
+        var dispatcher = sync.CreateDispatcher();
+        await dispatcher.DispatchAsync(scans, deadline);
+        var responses = dispatcher.Responses;
+        if (!command.Relayed)
+        {
+            _syncTracker.EndBatch(now, command.More, areAllScansConfirmed: responses.Count == scans.Count);
+        }
+
+        if (_syncTracker.TakeTimeToSave() is { } finishedAt)
+        {
+            tallyLog.SaveLastSyncAsync(reader.Id, finishedAt).Ignore();
+        }
+
+        gossip.Publish(responses);
+        conflictNotifier.Notify(this, reader.Id, responses);
+        speed.Check(reader, command, scans, responses, now);
+        return sync.CreateResults(reader, gossip, command, dispatcher);
+    }
+
+    /// <summary>Records a sync without scans, which can finish an upload.</summary>
+    private void RecordEmptyBatch(SyncScans command, DateTimeOffset now)
+    {
+        instruments.ScansPerBatch.Record(0);
+        if (command.Relayed)
+        {
+            return;
+        }
+
+        // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
+        var hasMore = command.More || command.Unsent > 0;
+        _syncTracker.BeginBatch(now);
+        _syncTracker.EndBatch(now, hasMore, areAllScansConfirmed: true);
+        if (!hasMore)
+        {
+            speed.MarkCaughtUp(now);
+        }
+    }
+
     /// <summary>Stores the scans from before the link's end. The reader gets no events or counters in return.</summary>
     private async Task<SyncOutcome> StoreEarlierScansAsync(
         SyncScans command,
@@ -327,17 +381,7 @@ internal sealed partial class ReaderGrain(
             return new(ReaderStatus.Expired, []);
         }
 
-        var stored = await sync.ProcessScansAsync(
-            this,
-            _reader!,
-            _syncTracker,
-            speed,
-            gossip,
-            earlier,
-            lateUntil: now - end.AfterScan,
-            now,
-            cancellationToken
-        );
+        var stored = await StoreScansAsync(earlier, lateUntil: now - end.AfterScan, now, cancellationToken);
         var results = LateUploads.CompleteResults(command, stored);
         await TrackDeviceAsync(command, results, now);
         TrackUnsentScans(command, results);
