@@ -104,6 +104,9 @@ public sealed partial class Language
     /// <summary>Formats a date in its short form, such as "3 Mar 2027" or "03/03/2027".</summary>
     public string FormatDate(DateOnly date) => date.ToString("d", Culture);
 
+    /// <summary>Returns the month of a day as a heading, such as "Janvier 2027".</summary>
+    public string FormatMonthTitle(DateOnly day) => Culture.TextInfo.ToTitleCase(day.ToString("MMMM yyyy", Culture));
+
     /// <summary>Formats a date with the names of its day and month, such as "Wednesday 3 March 2027".</summary>
     public string FormatLongDate(DateOnly date) => WithOrdinalDay(date.ToString("D", Culture));
 

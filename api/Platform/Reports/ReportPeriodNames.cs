@@ -18,10 +18,7 @@ internal static class ReportPeriodNames
         }
 
         return from.Day == 1 && to.AddDays(1) == from.AddMonths(1)
-            ? FormatMonth(from, language)
+            ? language.FormatMonthTitle(from)
             : $"{language.FormatDate(from)} – {language.FormatDate(to)}";
     }
-
-    public static string FormatMonth(DateOnly day, Language language) =>
-        language.Culture.TextInfo.ToTitleCase(day.ToString("MMMM yyyy", language.Culture));
 }

@@ -32,7 +32,5 @@ public sealed record PrintReportSection(
     public long Refunded => Terminals.Sum(row => row.Refunded);
 
     internal string GetTitle(Language language) =>
-        Month is { } month
-            ? language.Culture.TextInfo.ToTitleCase(month.ToString("MMMM yyyy", language.Culture))
-            : language.L("Total");
+        Month is { } month ? language.FormatMonthTitle(month) : language.L("Total");
 }

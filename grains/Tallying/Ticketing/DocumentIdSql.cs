@@ -2,8 +2,8 @@ namespace Actors.Tallying.Ticketing;
 
 /// <summary>Finds the IDs under which people hold a ticket's calendar entries and Wallet pass.</summary>
 /// <remarks>
-/// The ID is the holder's. Version 2.1 sent a replacement under its own UUID instead, and a calendar or a wallet
-/// accepts an update only under the ID that it has. A parameter named <c>row</c> is an alias of
+/// The ID is the holder's, unless a replacement was sent under its own UUID (<c>has_own_document_id</c>). A calendar or
+/// a wallet accepts an update only under the ID that it has. A parameter named <c>row</c> is an alias of
 /// <c>tally_certificate</c>.
 /// </remarks>
 internal static class DocumentIdSql
