@@ -6,7 +6,7 @@ namespace Actors.Api.Notifications;
 /// <summary>The operations for portals and staff: user tokens, messages, groups and push service statistics.</summary>
 internal sealed class NotificationService(
     IGrainFactory grains,
-    DeliveryStore deliveries,
+    DeliveryReader deliveries,
     PushHistory history,
     MessageSchedule schedule,
     ScheduledMessageStore scheduled,

@@ -9,7 +9,7 @@ internal sealed partial class MessageGrain(
     MessageStore messages,
     GroupStore groups,
     BroadcastStore broadcasts,
-    DeliveryStore deliveries,
+    DeliveryReader deliveries,
     SkippedItemTracker skipped,
     TimeProvider time,
     ILogger<MessageGrain> logger

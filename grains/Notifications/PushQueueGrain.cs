@@ -7,7 +7,7 @@ namespace Actors.Notifications;
 /// a push replaces the notification that has its tag.
 /// </remarks>
 internal sealed partial class PushQueueGrain(
-    DeliveryStore deliveries,
+    DeliveryQueueStore deliveries,
     IPushSender sender,
     PushInstruments instruments,
     RestoreGate gate,

@@ -8,7 +8,9 @@ namespace Actors.Notifications;
 internal sealed class UserGrain(
     [PersistentState(UserState.Name)] IPersistentState<UserState> state,
     NotificationStore notifications,
-    DeliveryStore deliveries,
+    DeviceDeliveryStore deliveries,
+    DeliveryReader deliveryReader,
+    EndpointOwnerStore endpointOwners,
     MessageStore messages,
     PushUserStore users,
     EveryoneInbox everyone,
@@ -53,7 +55,7 @@ internal sealed class UserGrain(
         var target = DeliveryPlan.GetTarget(UserId, subscribed);
         await deliveries.UpdatePendingTargetAsync(UserId, subscribed.Id, target, CancellationToken.None);
         var endpoint = command.Subscription.Endpoint;
-        await deliveries.SetEndpointOwnerAsync(UserId, subscribed.Id, endpoint, CancellationToken.None);
+        await endpointOwners.SetEndpointOwnerAsync(UserId, subscribed.Id, endpoint, CancellationToken.None);
         await StoreDevicesAsync(devices);
         foreach (var device in gone)
         {
@@ -70,7 +72,7 @@ internal sealed class UserGrain(
             return [];
         }
 
-        var successes = await deliveries.ListLastSuccessesAsync(UserId, CancellationToken.None);
+        var successes = await deliveryReader.ListLastSuccessesAsync(UserId, CancellationToken.None);
         return
         [
             .. Devices.Select(device =>
@@ -264,7 +266,7 @@ internal sealed class UserGrain(
     public async Task ExpireAsync(DateTimeOffset cutoff)
     {
         // Some devices never report that they have shown a notification, so a delivery counts as activity too.
-        var successes = await deliveries.ListLastSuccessesAsync(UserId, CancellationToken.None);
+        var successes = await deliveryReader.ListLastSuccessesAsync(UserId, CancellationToken.None);
         if (successes.Max(success => (DateTimeOffset?)success.At) is { } deliveredAt && deliveredAt >= cutoff)
         {
             await users.RecordActivityAsync(UserId, deliveredAt, CancellationToken.None);
@@ -305,7 +307,7 @@ internal sealed class UserGrain(
     private async Task CleanUpRemovedDeviceAsync(string device)
     {
         await deliveries.CancelPendingAsync(UserId, device, CancellationToken.None);
-        await deliveries.RemoveEndpointOwnerAsync(UserId, device, CancellationToken.None);
+        await endpointOwners.RemoveEndpointOwnerAsync(UserId, device, CancellationToken.None);
     }
 
     /// <summary>Applies the current quiet hours to the deliveries that earlier ones are holding.</summary>

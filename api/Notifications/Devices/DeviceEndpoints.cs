@@ -125,12 +125,12 @@ internal static class DeviceEndpoints
         HttpContext http,
         IGrainFactory grains,
         UserTokens tokens,
-        DeliveryStore deliveries
+        EndpointOwnerStore endpointOwners
     )
     {
         var caller = http.GetUserCaller();
         var subscription = body.ToSubscription();
-        var owner = await deliveries.FindEndpointOwnerAsync(subscription.Endpoint, http.RequestAborted);
+        var owner = await endpointOwners.FindEndpointOwnerAsync(subscription.Endpoint, http.RequestAborted);
         if (
             owner is not null
             && owner != caller.User
@@ -153,7 +153,7 @@ internal static class DeviceEndpoints
 
         // A browser belongs to one user at a time, so remove it from any user who subscribed with it earlier. The user
         // grain cannot do this itself, because two user grains that call each other could deadlock.
-        var formerOwners = await deliveries.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
+        var formerOwners = await endpointOwners.ListFormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
         foreach (var (user, former) in formerOwners)
         {
             await grains.GetUserGrain(user).RemoveStaleDeviceAsync(former, subscription.Endpoint);

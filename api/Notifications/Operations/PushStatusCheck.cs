@@ -4,13 +4,13 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Notifications;
 
 /// <summary>Checks that notifications are delivered on time.</summary>
-internal sealed class PushStatusCheck(DeliveryStore store)
+internal sealed class PushStatusCheck(DeliveryReader deliveries)
     : QueueStatusCheck("push", Translatable("Notifications"), order: 520, NotificationsGrainModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,
         CancellationToken cancellationToken
-    ) => stored.With(new PushQueueStatus(await store.ReadQueueAsync(cancellationToken)));
+    ) => stored.With(new PushQueueStatus(await deliveries.ReadQueueAsync(cancellationToken)));
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Get<PushQueueStatus>().Push;
 

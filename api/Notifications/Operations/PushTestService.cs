@@ -6,7 +6,7 @@ namespace Actors.Api.Notifications;
 /// <summary>Sends test notifications, and explains why one was not delivered.</summary>
 internal sealed class PushTestService(
     IGrainFactory grains,
-    DeliveryStore deliveries,
+    DeliveryReader deliveries,
     NotificationService notifications,
     OrganisationProvider organisation,
     StaffActions actions,

@@ -7,7 +7,7 @@ namespace Actors.Notifications;
 internal sealed partial class DeliveryAttempts(
     PushQueueKey key,
     PushServiceCircuitBreaker circuitBreaker,
-    DeliveryStore deliveries,
+    DeliveryQueueStore deliveries,
     IPushSender sender,
     PushInstruments instruments,
     IGrainFactory grains,

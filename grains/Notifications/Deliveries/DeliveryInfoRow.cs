@@ -1,8 +1,11 @@
 namespace Actors.Notifications;
 
-/// <summary>A row of <c>push_delivery</c>, limited to <see cref="DeliveryStore.InfoColumns"/>.</summary>
+/// <summary>A row of <c>push_delivery</c>, limited to <see cref="Columns"/>.</summary>
 internal record DeliveryInfoRow
 {
+    public const string Columns =
+        "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at, last_reason";
+
     public required string Notification { get; init; }
 
     public required string UserId { get; init; }

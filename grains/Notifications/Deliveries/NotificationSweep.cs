@@ -7,7 +7,7 @@ namespace Actors.Notifications;
 internal sealed class NotificationSweep(
     IGrainFactory grains,
     MessageStore messages,
-    DeliveryStore deliveries,
+    DeliveryQueueStore deliveries,
     UnreachedReporter unreached,
     IOptions<PushOptions> options,
     SignalBus signals,
@@ -18,7 +18,7 @@ internal sealed class NotificationSweep(
 {
     private const int SweepBatchSize = 100;
 
-    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryStore.SignalName]];
+    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryQueueStore.SignalName]];
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken)
     {

@@ -27,7 +27,7 @@ internal sealed class UnreachedReporter(Tables tables, TimeProvider time)
     /// <remarks>Without the plus sign, SQLite reads all waiting deliveries of the message for each recipient.</remarks>
     private static readonly string s_isFinishedSql = $"""
         n.awaits_outcome AND NOT EXISTS (SELECT 1 FROM push_message m WHERE m.id = n.message AND NOT m.done)
-        AND NOT EXISTS ({DeliveriesSql} AND +d.{DeliveryStore.IsWaitingSql})
+        AND NOT EXISTS ({DeliveriesSql} AND +d.{DeliverySql.IsWaiting})
         """;
 
     /// <summary>Whether the user is still to be informed: the notification was not read, recalled or replaced.</summary>
@@ -127,7 +127,7 @@ internal sealed class UnreachedReporter(Tables tables, TimeProvider time)
             new { keys, isUnchanged }
         );
         await tables.WriteAndSignalAsync(
-            [WebhookOutbox.SignalName, DeliveryStore.SignalName],
+            [WebhookOutbox.SignalName, DeliveryQueueStore.SignalName],
             [
                 tables.Lock(AdvisoryLock.UnreachedUsers),
                 lockRows,

@@ -65,7 +65,7 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
         CountRows(NotificationMeasures.Notifications, message, recipients);
 
     /// <summary>Counts the pushes that a queue's results end.</summary>
-    /// <param name="results">The JSON of <see cref="DeliveryStore.StoreResultsAsync"/>.</param>
+    /// <param name="results">The JSON of <see cref="DeliveryQueueStore.StoreResultsAsync"/>.</param>
     internal SqlStatement CountResults(string results)
     {
         const string Columns = "id text, of_message text, to_user text, to_device text, new_state smallint";
@@ -78,7 +78,7 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
                 FROM {tables.JsonRowsSql("@results", Columns)} CROSS JOIN push_delivery
                 WHERE message = item.of_message AND user_id = item.to_user AND device = item.to_device
                   AND notification = item.id AND item.new_state >= {(int)DeliveryState.Sent}
-                  AND {DeliveryStore.IsWaitingSql} AND {IsCountedPushSql} {LockRowsSql}
+                  AND {DeliverySql.IsWaiting} AND {IsCountedPushSql} {LockRowsSql}
                 """,
                 new { results }
             )
@@ -92,7 +92,7 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
             new(
                 $"""
                 SELECT part, {(int)outcome} AS state FROM push_delivery
-                WHERE {condition} AND {DeliveryStore.IsWaitingSql} AND {IsCountedPushSql} {LockRowsSql}
+                WHERE {condition} AND {DeliverySql.IsWaiting} AND {IsCountedPushSql} {LockRowsSql}
                 """,
                 parameters
             )

@@ -27,7 +27,7 @@ internal static class NotificationTotalsRebuild
             $"""
                 SELECT {NotificationMeasures.OfStateSql} AS measure, coalesce(last_attempt, queued) AS at
                 FROM push_delivery
-                WHERE NOT {DeliveryStore.IsWaitingSql} AND state <> {(int)DeliveryState.Read}
+                WHERE NOT {DeliverySql.IsWaiting} AND state <> {(int)DeliveryState.Read}
                   AND {NotificationTotals.IsCountedPushSql}
                 """,
         ];

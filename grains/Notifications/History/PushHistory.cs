@@ -246,7 +246,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var page = await tables.PageAsync<RecipientOutcomeRow>(list, query, parameters, cancellationToken);
         var deliveries = await tables.ListAsync(
             $"""
-            SELECT {DeliveryStore.InfoColumns}, due, expires FROM push_delivery
+            SELECT {DeliveryInfoRow.Columns}, due, expires FROM push_delivery
             WHERE user_id IN {tables.JsonValuesSql("@users")} AND notification IN {tables.JsonValuesSql("@ids")}
             """,
             new

@@ -76,7 +76,7 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
             }
         );
         var stored = await tables.WriteAndSignalAsync<MessageRow>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             [totals.CountAdded(message), insert],
             cancellationToken
         );
@@ -178,7 +178,7 @@ public sealed class MessageStore(Tables tables, NotificationTotals totals)
         CancellationToken cancellationToken
     )
     {
-        var isWaiting = $"d.message = push_message.id AND d.{DeliveryStore.IsWaitingSql}";
+        var isWaiting = $"d.message = push_message.id AND d.{DeliverySql.IsWaiting}";
         await tables.WriteAndSignalAsync(
             [WithdrawalSignalName],
             $"""

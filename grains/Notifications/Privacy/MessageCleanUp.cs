@@ -6,7 +6,7 @@ namespace Actors.Notifications;
 internal sealed class MessageCleanUp(
     NotificationStore notifications,
     MessageStore messages,
-    DeliveryStore deliveries,
+    DeliveryQueueStore deliveries,
     RetentionPeriods periods
 )
 {

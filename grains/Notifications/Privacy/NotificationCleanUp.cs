@@ -9,7 +9,7 @@ namespace Actors.Notifications;
 internal sealed class NotificationCleanUp(
     MessageCleanUp oldMessages,
     IGrainFactory grains,
-    DeliveryStore deliveries,
+    EndpointOwnerStore endpointOwners,
     GroupStore groups,
     PushUserStore users,
     PublicDeviceStore publicDevices,
@@ -35,7 +35,7 @@ internal sealed class NotificationCleanUp(
     /// </summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
         await FanOut.ForEachSequentiallyAsync(
-            await deliveries.ListSharedDevicesAsync(cancellationToken),
+            await endpointOwners.ListSharedDevicesAsync(cancellationToken),
             shared =>
             {
                 var (user, device, endpoint) = shared;

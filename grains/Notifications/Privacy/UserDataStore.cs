@@ -217,7 +217,7 @@ public sealed class UserDataStore(Tables tables, MessageStore messages, Notifica
         var cancel = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = {(int)DeliveryState.Gone}
-            WHERE user_id = @user AND {DeliveryStore.IsWaitingSql}
+            WHERE user_id = @user AND {DeliverySql.IsWaiting}
             """,
             new { user }
         );

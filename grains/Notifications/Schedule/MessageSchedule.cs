@@ -56,7 +56,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
 
         // The original times of another rule say nothing about the new one. A date that has none is known by its time.
         await tables.WriteAndSignalAsync(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             $"""
             {LockSql}
             UPDATE push_message SET original_start = NULL
@@ -198,7 +198,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
 
         // A date that was edited since it was read is left for the next batch.
         await tables.WriteAndSignalAsync(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             $"""
             {LockSql}
             UPDATE push_message
@@ -233,7 +233,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
     /// <returns>False if the date has passed or does not exist.</returns>
     public async Task<bool> TrySetSkippedAsync(string reference, bool isSkipped, CancellationToken cancellationToken) =>
         await tables.WriteAndSignalAsync(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             $"""
             UPDATE push_message SET stopped = @isSkipped, done = @isSkipped, withdrawn = false
             WHERE reference = @reference AND series IS NOT NULL AND {IsUpcomingSql}
@@ -345,7 +345,7 @@ public sealed class MessageSchedule(Tables tables, TimeProvider time)
 
         // The first update only locks the row, so that sending cannot start between the check and the change.
         var changed = await tables.WriteAndSignalAsync<string>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             $"""
             {LockSql}
             UPDATE push_message SET started = started WHERE reference = @reference;

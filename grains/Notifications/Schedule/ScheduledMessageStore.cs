@@ -27,7 +27,7 @@ public sealed class ScheduledMessageStore(Tables tables, TimeProvider time)
 
         // The first update only locks the row. A message counts as scheduled only if it was created before it is due.
         var current = await tables.WriteAndSignalAsync<string>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             $"""
             UPDATE push_message SET started = started WHERE id = @Id;
             DELETE FROM push_message_users

@@ -5,7 +5,7 @@ internal static class NotificationsRestoreKinds
 {
     /// <summary>Marks waiting deliveries as "subscription gone". A condition on the device must follow.</summary>
     private static readonly string s_cancelDeliveriesSql =
-        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliveryStore.IsWaitingSql}";
+        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliverySql.IsWaiting}";
 
     private static readonly ComparedTable s_users = ComparedTable.ForState(UserState.Name);
     private static readonly ComparedTable s_publicDevices = new("push_public_device", "id");
@@ -55,7 +55,7 @@ internal static class NotificationsRestoreKinds
             UPDATE push_message SET stopped = TRUE
             WHERE withdrawn AND (NOT done OR EXISTS (
               SELECT 1 FROM push_delivery d
-              WHERE d.message = push_message.id AND d.{DeliveryStore.IsWaitingSql}))
+              WHERE d.message = push_message.id AND d.{DeliverySql.IsWaiting}))
             """
         ),
         RestoreKind.FromSql(

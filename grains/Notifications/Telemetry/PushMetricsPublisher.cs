@@ -6,7 +6,7 @@ namespace Actors.Notifications;
 /// </summary>
 internal sealed class PushMetricsPublisher(
     IGrainFactory grains,
-    DeliveryStore deliveries,
+    DeliveryReader deliveries,
     PushInstruments instruments,
     IOptions<PushOptions> options,
     SignalBus signals,
@@ -16,7 +16,7 @@ internal sealed class PushMetricsPublisher(
 {
     private const int MaxQueues = 100;
 
-    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryStore.SignalName]];
+    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryQueueStore.SignalName]];
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(

@@ -101,7 +101,7 @@ public sealed class BroadcastStore(Tables tables, NotificationTotals totals)
             parameters
         );
         return tables.WriteAndSignalAsync<PushQueueKey>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             [totals.CountNotifications(message.Id, new($"SELECT 1 {fromDevices}", parameters)), insert],
             cancellationToken
         );

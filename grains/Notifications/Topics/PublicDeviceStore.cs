@@ -13,7 +13,7 @@ public sealed class PublicDeviceStore(Tables tables, NotificationTotals totals)
 
     /// <summary>Cancels the waiting deliveries of topics that devices have left. A condition can follow.</summary>
     internal static readonly string CancelUnsubscribedSql =
-        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliveryStore.IsWaitingSql} AND {IsUnsubscribedSql}";
+        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliverySql.IsWaiting} AND {IsUnsubscribedSql}";
 
     private const string IsUnsubscribedSql = """
         user_id = '' AND EXISTS (
@@ -172,7 +172,7 @@ public sealed class PublicDeviceStore(Tables tables, NotificationTotals totals)
         var delete = new SqlStatement(
             $"""
             UPDATE push_delivery SET endpoint = '',
-              state = CASE WHEN {DeliveryStore.IsWaitingSql} THEN {(int)DeliveryState.Gone} ELSE state END
+              state = CASE WHEN {DeliverySql.IsWaiting} THEN {(int)DeliveryState.Gone} ELSE state END
             WHERE {isOwn};
             {BuildDeleteSql(tables.JsonValuesSql("@ids"))}
             """,
@@ -201,7 +201,7 @@ public sealed class PublicDeviceStore(Tables tables, NotificationTotals totals)
     }
 
     /// <summary>Returns SQL that renews the devices that were reached, and deletes those that are gone.</summary>
-    /// <param name="results">The rows of <see cref="DeliveryStore.StoreResultsAsync"/>.</param>
+    /// <param name="results">The rows of <see cref="DeliveryQueueStore.StoreResultsAsync"/>.</param>
     internal static string BuildResultsSql(string results) =>
         $"""
             UPDATE push_public_device SET active_at = item.at FROM {results}

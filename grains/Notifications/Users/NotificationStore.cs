@@ -172,7 +172,7 @@ internal sealed class NotificationStore : IDisposable
         var update = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = {(int)DeliveryState.Read}
-              WHERE notification = @id AND user_id = @user AND {DeliveryStore.IsWaitingSql};
+              WHERE notification = @id AND user_id = @user AND {DeliverySql.IsWaiting};
             SELECT mark FROM notification WHERE user_id = @user AND id = @id;
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
               WHERE user_id = @user AND id = @id AND mark < @mark
@@ -186,7 +186,7 @@ internal sealed class NotificationStore : IDisposable
             }
         );
         var before = await _tables.WriteAndSignalAsync<NotificationMark>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             [update],
             cancellationToken
         );
@@ -241,7 +241,7 @@ internal sealed class NotificationStore : IDisposable
         );
         var withdrawal = replacing is null ? [] : WithdrawReplaced(replacing);
         var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
-            [DeliveryStore.SignalName],
+            [DeliveryQueueStore.SignalName],
             [.. withdrawal, _totals.CountNotifications(notifications), insert],
             CancellationToken.None
         );
@@ -258,7 +258,7 @@ internal sealed class NotificationStore : IDisposable
         var withdraw = new SqlStatement(
             $"""
             UPDATE push_delivery SET state = {(int)DeliveryState.Expired}, last_reason = '{ExpiryReasons.Replaced}'
-              WHERE {IsOfReplaced} AND {DeliveryStore.IsWaitingSql};
+              WHERE {IsOfReplaced} AND {DeliverySql.IsWaiting};
             UPDATE notification SET valid_to = created, replacement_key = NULL WHERE {IsReplaced}
             """,
             replacing

@@ -68,7 +68,7 @@ public sealed class DeliveryTimeTests(SharedCluster cluster)
         {
             var queue = new PushQueueKey(world.PushServiceUrl, DeliveryRules.GetPartition(world.GetUserId("ada")));
             var due = await world
-                .Cluster.Services.GetRequiredService<DeliveryStore>()
+                .Cluster.Services.GetRequiredService<DeliveryQueueStore>()
                 .GetNextDueTimeAsync(queue, TestContext.Current.CancellationToken);
             if (due > world.Now)
             {

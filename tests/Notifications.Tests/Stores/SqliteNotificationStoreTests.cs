@@ -16,7 +16,7 @@ public sealed class SqliteNotificationStoreTests : NotificationStoreConformance<
         Assert.DoesNotContain(false, await Task.WhenAll(waiting));
 
         // Each write raises the signal once.
-        Assert.InRange(tables.Signals[DeliveryStore.SignalName].Count, 1, 2);
+        Assert.InRange(tables.Signals[DeliveryQueueStore.SignalName].Count, 1, 2);
     }
 
     [Fact]
@@ -29,7 +29,7 @@ public sealed class SqliteNotificationStoreTests : NotificationStoreConformance<
         var waiting = await tables.RunExclusiveAsync(additions.ToList, Cancellation);
 
         Assert.DoesNotContain(false, await Task.WhenAll(waiting));
-        var writes = tables.Signals[DeliveryStore.SignalName].Count;
+        var writes = tables.Signals[DeliveryQueueStore.SignalName].Count;
         Assert.InRange(writes, 1, 2);
         var parts = await tables.ListAsync<int>("SELECT part FROM push_delivery ORDER BY place", null, Cancellation);
         Assert.Equal(NotificationStore.BulkBatchSize, parts.Length);

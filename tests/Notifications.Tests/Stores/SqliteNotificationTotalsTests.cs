@@ -25,7 +25,7 @@ public sealed class SqliteNotificationTotalsTests : NotificationTotalsConformanc
     public async Task Rebuild_AfterDeliveriesWereDeleted_SaysFromWhenTheTotalsAreComplete()
     {
         await SendWithAllOutcomesAsync("ada");
-        await Storage.GetService<DeliveryStore>().DeleteOldAsync(Sample.Noon.AddDays(9), limit: 10, Cancellation);
+        await Storage.GetService<DeliveryQueueStore>().DeleteOldAsync(Sample.Noon.AddDays(9), limit: 10, Cancellation);
 
         await RebuildAsync();
 

@@ -7,11 +7,17 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
 {
     private static readonly PushQueueKey s_otherQueue = new("https://other.example.org", 0);
 
-    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
+    private DeliveryQueueStore Deliveries => Storage.GetService<DeliveryQueueStore>();
+
+    private DeviceDeliveryStore DeviceDeliveries => Storage.GetService<DeviceDeliveryStore>();
+
+    private DeliveryReader Reader => Storage.GetService<DeliveryReader>();
+
+    private EndpointOwnerStore EndpointOwners => Storage.GetService<EndpointOwnerStore>();
 
     [Fact]
     public async Task ReadQueue_WithoutDeliveries_CountsNothing() =>
-        Assert.Equal(new(0, 0, 0, null), await Storage.GetService<DeliveryStore>().ReadQueueAsync(Cancellation));
+        Assert.Equal(new(0, 0, 0, null), await Reader.ReadQueueAsync(Cancellation));
 
     [Fact]
     public async Task ReadDue_OrdersByPriorityThenTime_AndIncludesTheContent()
@@ -67,14 +73,14 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             Cancellation
         );
 
-        await Deliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon.AddDays(2), Sample.Noon, Cancellation);
+        await DeviceDeliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon.AddDays(2), Sample.Noon, Cancellation);
         Assert.Equal(
             ["phone", "pc"],
             await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 24 * 60 - 1, 10)
         );
         Assert.Equal(3, (await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 24 * 60, 10)).Count());
 
-        await Deliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon, Sample.Noon, Cancellation);
+        await DeviceDeliveries.RescheduleHeldAsync("ada", "phone", Sample.Noon, Sample.Noon, Cancellation);
         Assert.Equal(["phone"], await ListDevicesWithDueDeliveriesAsync(DeliveryPriority.Direct, 0, 10));
     }
 
@@ -108,11 +114,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
                 new QueueLength(s_otherQueue.Origin, 1, Sample.Noon),
                 new QueueLength(Sample.DefaultQueueKey.Origin, 2, Sample.Noon),
             ],
-            await Deliveries.ListQueueLengthsAsync(Sample.Noon, 10, Cancellation)
+            await Reader.ListQueueLengthsAsync(Sample.Noon, 10, Cancellation)
         );
         Assert.Contains(
             new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)),
-            await Deliveries.ListQueueLengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancellation)
+            await Reader.ListQueueLengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancellation)
         );
     }
 
@@ -157,7 +163,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             Cancellation
         );
 
-        var listed = await Deliveries.ListAsync("n1", 10, Cancellation);
+        var listed = await Reader.ListAsync("n1", 10, Cancellation);
         Assert.Equal(
             new DeliveryInfo("n1", "ada", "again", DeliveryState.Sent, 2, 201, Sample.Noon.AddMinutes(10), Shown: null),
             listed[0]
@@ -177,11 +183,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         );
         Assert.Equal(
             [new LastSuccessfulDelivery("again", Sample.Noon.AddMinutes(10))],
-            await Deliveries.ListLastSuccessesAsync("ada", Cancellation)
+            await Reader.ListLastSuccessesAsync("ada", Cancellation)
         );
         Assert.Equal(
             [new DeliveryCount(DeliveryState.Sent, 1), new DeliveryCount(DeliveryState.Expired, 1)],
-            await Deliveries.CountByStateAsync("n1", Cancellation)
+            await Reader.CountByStateAsync("n1", Cancellation)
         );
         Assert.Null(await Deliveries.GetNextDueTimeAsync(Sample.DefaultQueueKey, Cancellation));
     }
@@ -194,8 +200,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await AddAsync(sent);
         await Deliveries.StoreResultsAsync([Sample.CreateResult(sent, DeliveryState.Sent, 201, 0)], Cancellation);
 
-        await Deliveries.UpdatePendingTargetAsync("ada", "d1", Sample.CreateTarget("new", s_otherQueue), Cancellation);
-        await Deliveries.UpdatePendingTargetAsync(
+        await DeviceDeliveries.UpdatePendingTargetAsync(
+            "ada",
+            "d1",
+            Sample.CreateTarget("new", s_otherQueue),
+            Cancellation
+        );
+        await DeviceDeliveries.UpdatePendingTargetAsync(
             "grace",
             "d2",
             Sample.CreateTarget("new", s_otherQueue),
@@ -220,7 +231,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
             .GetService<WebhookStore>()
             .AddAsync(new("crm", "CRM", "", "message.failed", "", "", ""), Cancellation);
 
-        await Deliveries.CancelPendingAsync("ada", "d1", Cancellation);
+        await DeviceDeliveries.CancelPendingAsync("ada", "d1", Cancellation);
 
         Assert.Matches(
             "ada.*d1.*gone",
@@ -228,7 +239,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         );
         Assert.Equal(
             [DeliveryState.Gone, DeliveryState.Pending],
-            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
+            (await Reader.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
         );
     }
 
@@ -237,11 +248,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         await AddAsync(Sample.CreateDelivery("n1", "d1"));
 
-        Assert.True(await Deliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon, Cancellation));
-        Assert.True(await Deliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon.AddMinutes(1), Cancellation));
-        Assert.False(await Deliveries.MarkShownAsync("ada", "n1", "d2", Sample.Noon, Cancellation));
+        Assert.True(await DeviceDeliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon, Cancellation));
+        Assert.True(await DeviceDeliveries.MarkShownAsync("ada", "n1", "d1", Sample.Noon.AddMinutes(1), Cancellation));
+        Assert.False(await DeviceDeliveries.MarkShownAsync("ada", "n1", "d2", Sample.Noon, Cancellation));
 
-        Assert.Equal(Sample.Noon, Assert.Single(await Deliveries.ListAsync("n1", 10, Cancellation)).Shown);
+        Assert.Equal(Sample.Noon, Assert.Single(await Reader.ListAsync("n1", 10, Cancellation)).Shown);
     }
 
     [Fact]
@@ -257,7 +268,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(1, await Deliveries.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
         Assert.Equal(
             ["d3", "d4"],
-            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.Device)
+            (await Reader.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.Device)
         );
     }
 
@@ -265,22 +276,25 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     public async Task ListFormerOwners_OfAPushEndpoint_ReturnsEarlierUsers()
     {
         var endpoint = Sample.CreateTarget("phone", Sample.DefaultQueueKey).Endpoint;
-        await Deliveries.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
+        await EndpointOwners.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
 
-        await Deliveries.SetEndpointOwnerAsync("bob", "borrowed", endpoint, Cancellation);
-        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation)));
-        await Deliveries.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
+        await EndpointOwners.SetEndpointOwnerAsync("bob", "borrowed", endpoint, Cancellation);
+        Assert.Equal(
+            ("ada", "phone"),
+            Assert.Single(await EndpointOwners.ListFormerOwnersAsync(endpoint, Cancellation))
+        );
+        await EndpointOwners.SetEndpointOwnerAsync("ada", "phone", endpoint, Cancellation);
         Assert.Equal(
             ("bob", "borrowed"),
-            Assert.Single(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation))
+            Assert.Single(await EndpointOwners.ListFormerOwnersAsync(endpoint, Cancellation))
         );
         Assert.Equal(
             [("ada", "phone", endpoint), ("bob", "borrowed", endpoint)],
-            await Deliveries.ListSharedDevicesAsync(Cancellation)
+            await EndpointOwners.ListSharedDevicesAsync(Cancellation)
         );
-        await Deliveries.RemoveEndpointOwnerAsync("bob", "borrowed", Cancellation);
-        Assert.Empty(await Deliveries.ListSharedDevicesAsync(Cancellation));
-        Assert.Empty(await Deliveries.ListFormerOwnersAsync(endpoint, Cancellation));
+        await EndpointOwners.RemoveEndpointOwnerAsync("bob", "borrowed", Cancellation);
+        Assert.Empty(await EndpointOwners.ListSharedDevicesAsync(Cancellation));
+        Assert.Empty(await EndpointOwners.ListFormerOwnersAsync(endpoint, Cancellation));
     }
 
     [Fact]
@@ -292,14 +306,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
 
         await Deliveries.StoreResultsAsync([Sample.CreateResult(lin, DeliveryState.Sent, 201, 0)], Cancellation);
 
-        Assert.Equal(
-            DeliveryState.Pending,
-            Assert.Single(await Deliveries.ListAsync("flood.a", 10, Cancellation)).State
-        );
-        var own = await Deliveries.ListAsync("flood.l", 10, Cancellation, user: "lin");
+        Assert.Equal(DeliveryState.Pending, Assert.Single(await Reader.ListAsync("flood.a", 10, Cancellation)).State);
+        var own = await Reader.ListAsync("flood.l", 10, Cancellation, user: "lin");
         Assert.Equal(DeliveryState.Sent, Assert.Single(own).State);
-        Assert.Empty(await Deliveries.ListAsync("flood.l", 10, Cancellation, user: "ada"));
-        Assert.False(await Deliveries.MarkShownAsync("ada", "flood.l", "phone", Sample.Noon, Cancellation));
+        Assert.Empty(await Reader.ListAsync("flood.l", 10, Cancellation, user: "ada"));
+        Assert.False(await DeviceDeliveries.MarkShownAsync("ada", "flood.l", "phone", Sample.Noon, Cancellation));
     }
 
     private async Task AddAsync(params QueuedDelivery[] deliveries)

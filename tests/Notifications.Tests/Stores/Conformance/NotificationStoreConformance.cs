@@ -5,7 +5,9 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
 {
     private NotificationStore Notifications => Storage.GetService<NotificationStore>();
 
-    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
+    private DeliveryQueueStore Deliveries => Storage.GetService<DeliveryQueueStore>();
+
+    private DeliveryReader Reader => Storage.GetService<DeliveryReader>();
 
     [Fact]
     public async Task Add_DuplicateNotification_ChangesNothing()
@@ -34,7 +36,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
             (read.Notification, read.Mark, read.MarkedAt)
         );
         Assert.Equal("content of n1"u8.ToArray(), read.Content.ToArray());
-        Assert.Equal("d1", Assert.Single(await Deliveries.ListAsync("n1", 10, Cancellation)).Device);
+        Assert.Equal("d1", Assert.Single(await Reader.ListAsync("n1", 10, Cancellation)).Device);
         Assert.Null(await Notifications.ReadAsync("grace", "n1", Cancellation));
     }
 
@@ -69,7 +71,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         var added = await Task.WhenAll(AddAsync("ada", "d2"), AddAsync("zoé", "d3"), AddAsync("zoé", "d4"));
 
         Assert.Equal([false, true, false], added);
-        var queued = await Deliveries.ListAsync("n1", 10, Cancellation);
+        var queued = await Reader.ListAsync("n1", 10, Cancellation);
         Assert.Equal(["d1", "d3"], queued.Select(delivery => delivery.Device));
 
         async Task<bool> AddAsync(string user, string device) =>
@@ -100,11 +102,9 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         Assert.Equal(["second", "other"], await ListIdsAsync(isNew: false, 1));
         Assert.Equal(
             [(DeliveryState.Expired, ExpiryReasons.Replaced), (DeliveryState.Sent, null)],
-            (await Deliveries.ListAsync("first", 10, Cancellation)).Select(delivery =>
-                (delivery.State, delivery.Reason)
-            )
+            (await Reader.ListAsync("first", 10, Cancellation)).Select(delivery => (delivery.State, delivery.Reason))
         );
-        var current = Assert.Single(await Deliveries.ListAsync("second", 10, Cancellation));
+        var current = Assert.Single(await Reader.ListAsync("second", 10, Cancellation));
         Assert.NotEqual(DeliveryState.Expired, current.State);
         var foundForAda = await Notifications.FindByReplacementKeyAsync("ada", "form", Cancellation);
         var foundForGrace = await Notifications.FindByReplacementKeyAsync("grace", "form", Cancellation);
@@ -192,7 +192,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
 
         Assert.Equal(
             [DeliveryState.Read, DeliveryState.Sent],
-            (await Deliveries.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
+            (await Reader.ListAsync("n1", 10, Cancellation)).Select(delivery => delivery.State)
         );
         Assert.Null(await Deliveries.FindEarliestDueTimeAsync(Cancellation));
     }

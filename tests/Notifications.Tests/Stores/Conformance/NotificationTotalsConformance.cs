@@ -10,7 +10,9 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
 
     private NotificationStore Notifications => Storage.GetService<NotificationStore>();
 
-    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
+    private DeliveryQueueStore Deliveries => Storage.GetService<DeliveryQueueStore>();
+
+    private DeviceDeliveryStore DeviceDeliveries => Storage.GetService<DeviceDeliveryStore>();
 
     [Fact]
     public async Task Send_WithEveryWriteRepeated_CountsEachOutcomeOnce()
@@ -83,7 +85,7 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
             "replaced" => Notifications
                 .AddAsync(notification with { Id = "n", Message = "n" }, [], Cancellation)
                 .AsTask(),
-            "unsubscribed" => Deliveries.CancelPendingAsync("ada", "phone", Cancellation).AsTask(),
+            "unsubscribed" => DeviceDeliveries.CancelPendingAsync("ada", "phone", Cancellation).AsTask(),
             "user erased" => EraseAsync("ada"),
             "message erased" => Storage.GetService<BulkMessageStore>().DeleteBatchAsync("m", Cancellation),
             _ => Deliveries.DeleteOldAsync(Sample.Noon.AddDays(9), limit: 10, Cancellation).AsTask(),

@@ -6,7 +6,11 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
     private TopicStore Topics => Storage.GetService<TopicStore>();
     private PublicDeviceStore Devices => Storage.GetService<PublicDeviceStore>();
     private BroadcastStore Broadcasts => Storage.GetService<BroadcastStore>();
-    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
+    private DeliveryQueueStore Deliveries => Storage.GetService<DeliveryQueueStore>();
+
+    private DeliveryReader Reader => Storage.GetService<DeliveryReader>();
+
+    private EndpointOwnerStore EndpointOwners => Storage.GetService<EndpointOwnerStore>();
     private MessageStore Messages => Storage.GetService<MessageStore>();
 
     [Fact]
@@ -66,7 +70,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         await SubscribeAsync("1", "roads");
         foreach (var user in (string[])["ada", $"{ReservedUserIds.Prefix}1"])
         {
-            await Deliveries.SetEndpointOwnerAsync(user, "phone", $"https://push.example.org/{user}", Cancellation);
+            await EndpointOwners.SetEndpointOwnerAsync(user, "phone", $"https://push.example.org/{user}", Cancellation);
         }
 
         Assert.Equal(2, await Broadcasts.CountAllDevicesAsync(Cancellation));
@@ -80,7 +84,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
     {
         await SubscribeAsync("1", "roads");
         await SubscribeAsync("2", "roads");
-        await Deliveries.SetEndpointOwnerAsync("ada", "phone", "https://push.example.org/1", Cancellation);
+        await EndpointOwners.SetEndpointOwnerAsync("ada", "phone", "https://push.example.org/1", Cancellation);
 
         Assert.Equal(expected, (await QueueAsync(await AddMessageAsync(audience), limit: 10)).Length);
         Assert.Equal(2, await Broadcasts.CountAllDevicesAsync(Cancellation));
@@ -231,7 +235,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         Assert.True(await store.DeleteBatchAsync(found.Id, Cancellation));
 
         Assert.Empty(await store.ListAsync(PushHistory.GetMessageReference("m"), Cancellation));
-        Assert.Empty(await Deliveries.CountByStateAsync("m", Cancellation));
+        Assert.Empty(await Reader.CountByStateAsync("m", Cancellation));
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         var (history, notifications, deliveries) = (
             Storage.GetService<PushHistory>(),
             Storage.GetService<NotificationStore>(),
-            Storage.GetService<DeliveryStore>()
+            Storage.GetService<DeliveryQueueStore>()
         );
         var content = """{"origin":"school","summary":"École fermée","body":""}"""u8.ToArray();
         var searchKey = PushHistory.GetSearchKey(NotificationContentCodec.Decode(content));
@@ -57,8 +57,8 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             ],
             Cancellation
         );
-        await deliveries.MarkShownAsync("ada", "m", "Shown", Sample.Noon, Cancellation);
-        await deliveries.SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
+        await Storage.GetService<DeviceDeliveryStore>().MarkShownAsync("ada", "m", "Shown", Sample.Noon, Cancellation);
+        await Storage.GetService<EndpointOwnerStore>().SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
 
         var message = Assert.Single(
             (await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancellation)).Items

@@ -145,7 +145,7 @@ public abstract class SendingConformance<THarness> : StorageConformance<THarness
     private async Task<List<string>> ListReplacedAsync()
     {
         var due = await Storage
-            .GetService<DeliveryStore>()
+            .GetService<DeliveryQueueStore>()
             .ReadDueDeliveriesAsync(Sample.DefaultQueueKey, DeliveryPriority.Direct, Sample.Noon, 10, Cancellation);
         Assert.NotEmpty(due);
         return

@@ -137,7 +137,7 @@ public abstract class UnreachedConformance<THarness> : StorageConformance<THarne
 
     private ValueTask EndAsync(string id, string device, DeliveryState state) =>
         Storage
-            .GetService<DeliveryStore>()
+            .GetService<DeliveryQueueStore>()
             .StoreResultsAsync([Sample.CreateResult(Sample.CreateDelivery(id, device), state, 0, 1)], Cancellation);
 
     /// <summary>Runs the reporter, and returns the data of all events so far.</summary>

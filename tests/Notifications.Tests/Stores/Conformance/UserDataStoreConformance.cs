@@ -16,7 +16,7 @@ public abstract class UserDataStoreConformance<THarness> : StorageConformance<TH
     {
         await Users.RecordActivityAsync("zoé", Sample.Noon, Cancellation);
         await Groups.AddAsync("g", ["zoé", "lin"], Sample.Noon, Cancellation);
-        await Storage.GetService<DeliveryStore>().SetEndpointOwnerAsync("zoé", "d", "https://e", Cancellation);
+        await Storage.GetService<EndpointOwnerStore>().SetEndpointOwnerAsync("zoé", "d", "https://e", Cancellation);
         await Messages.AddAsync(Sample.CreateMessage("direct", user: "zoé", total: 1), [], Cancellation);
         await Messages.AddAsync(Sample.CreateMessage("alone", total: 1), ["zoé"], Cancellation);
         await Messages.AddAsync(Sample.CreateMessage("shared", total: 3), ["a", "zoé", ","], Cancellation);
