@@ -22,8 +22,6 @@ internal sealed partial class PushQueueGrain(
     /// </summary>
     private const int MaxRequests = 32;
 
-    private const int DeliveriesPerLoad = 256;
-
     /// <summary>
     /// The number of concurrent requests for broadcasts. Eight queues then leave some of the sender's 64 connections
     /// free for other messages, even without HTTP/2.
@@ -39,21 +37,17 @@ internal sealed partial class PushQueueGrain(
     private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
 
     private readonly PushServiceCircuitBreaker _circuitBreaker = new();
-    private readonly List<DueDelivery> _buffer = [];
-    private readonly HashSet<DeliveryKey> _loadedDeliveryKeys = [];
     private TaskCompletionSource _wakeSignal = NewSignal();
     private IGrainTimer? _sendLoopTimer;
     private Task _sendLoop = Task.CompletedTask;
     private int _inFlightRequestCount;
-    private bool _shouldCheckDatabase;
-    private bool _hasLoadedAllDueDeliveries;
-    private bool _isLoading;
-    private bool _isBufferOutdated;
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
 
     private IPushSender Sender => Key.Origin == SamplePushService.Origin ? new SamplePushService() : sender;
+
+    private DeliveryBuffer Buffer => field ??= new(Key, deliveries, time);
 
     private DeliveryAttempts Attempts =>
         field ??= new(Key, _circuitBreaker, deliveries, Sender, instruments, GrainFactory, options, time, logger);
@@ -84,7 +78,7 @@ internal sealed partial class PushQueueGrain(
 
     public Task WakeAsync()
     {
-        _shouldCheckDatabase = true;
+        Buffer.MarkUnchecked();
         _wakeSignal.TrySetResult();
         ScheduleSendLoop(TimeSpan.Zero);
         return Task.CompletedTask;
@@ -92,7 +86,7 @@ internal sealed partial class PushQueueGrain(
 
     public Task ReloadAsync()
     {
-        _isBufferOutdated = true;
+        Buffer.MarkOutdated();
         return WakeAsync();
     }
 
@@ -108,21 +102,9 @@ internal sealed partial class PushQueueGrain(
         return WakeAsync();
     }
 
-    public Task<bool> TryDropDeliveriesAsync(string user)
-    {
-        if (_buffer.Exists(due => due.Delivery.User == user))
-        {
-            ClearBuffer();
-        }
-
-        // A query that started before the deliveries were cancelled can still return them.
-        return Task.FromResult(!_isLoading && !_loadedDeliveryKeys.Any(key => key.User == user));
-    }
+    public Task<bool> TryDropDeliveriesAsync(string user) => Task.FromResult(Buffer.TryDrop(user));
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    private static DeliveryKey GetDeliveryKey(DueDelivery due) =>
-        new(due.Delivery.User, due.Delivery.Notification, due.Delivery.Device);
 
     private async Task RunSendLoopAsync()
     {
@@ -145,14 +127,14 @@ internal sealed partial class PushQueueGrain(
     {
         try
         {
-            _shouldCheckDatabase = true;
+            Buffer.MarkUnchecked();
             while (await RunSendIterationAsync()) { }
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // The database is unavailable, so retry later. A delivery whose result was not stored may be sent twice.
             LogDatabaseFailure(exception, Key.Origin, Key.Part);
-            ClearBuffer();
+            Buffer.Clear();
             ScheduleSendLoop(options.Value.SweepInterval);
         }
     }
@@ -164,22 +146,16 @@ internal sealed partial class PushQueueGrain(
     /// <returns>False if the queue is idle, paused or stopping.</returns>
     private async Task<bool> RunSendIterationAsync()
     {
-        await Attempts.StoreResultsAsync(onStored: due => _loadedDeliveryKeys.Remove(GetDeliveryKey(due)));
+        await Attempts.StoreResultsAsync(onStored: Buffer.Release);
         var pause = _circuitBreaker.PausedUntil - time.GetUtcNow();
         if (_isStopping || pause > TimeSpan.Zero)
         {
-            ClearBuffer();
+            Buffer.Clear();
         }
         else
         {
-            await FillBufferAsync();
-            if (_isBufferOutdated)
-            {
-                // Check after loading, because a query that was already running can return outdated rows too.
-                _isBufferOutdated = false;
-                ClearBuffer();
-            }
-
+            await Buffer.FillAsync();
+            Buffer.ClearIfOutdated();
             SendBufferedDeliveries();
         }
 
@@ -191,18 +167,18 @@ internal sealed partial class PushQueueGrain(
                 return false;
             }
 
-            if (_buffer.Count == 0 && !_shouldCheckDatabase)
+            if (Buffer.Next is null && !Buffer.ShouldCheckDatabase)
             {
                 if (await deliveries.GetNextDueTimeAsync(Key, CancellationToken.None) is { } next)
                 {
                     ScheduleSendLoop(next - time.GetUtcNow());
                 }
 
-                return _shouldCheckDatabase;
+                return Buffer.ShouldCheckDatabase;
             }
         }
 
-        var canReadMore = _shouldCheckDatabase && !_isStopping && _circuitBreaker.PausedUntil <= time.GetUtcNow();
+        var canReadMore = Buffer.ShouldCheckDatabase && !_isStopping && _circuitBreaker.PausedUntil <= time.GetUtcNow();
         if (!Attempts.HasUnsavedResults && !canReadMore && _inFlightRequestCount > 0)
         {
             await _wakeSignal.Task;
@@ -212,60 +188,11 @@ internal sealed partial class PushQueueGrain(
         return true;
     }
 
-    /// <summary>
-    /// Loads due deliveries from the database into the buffer. Messages with a single recipient are placed before bulk
-    /// messages.
-    /// </summary>
-    private async Task FillBufferAsync()
-    {
-        if (_shouldCheckDatabase)
-        {
-            _shouldCheckDatabase = false;
-            _hasLoadedAllDueDeliveries = false;
-            var isBroadcasting = _buffer is [{ Delivery.Priority: DeliveryPriority.Broadcast }, ..];
-            var overtaking = isBroadcasting ? DeliveryPriority.Bulk : DeliveryPriority.Direct;
-            await LoadDueDeliveriesAsync(overtaking, atFront: true);
-        }
-
-        if (_buffer.Count == 0 && !_hasLoadedAllDueDeliveries)
-        {
-            _hasLoadedAllDueDeliveries =
-                await LoadDueDeliveriesAsync(DeliveryPriority.Broadcast, atFront: false) < DeliveriesPerLoad;
-        }
-    }
-
-    /// <summary>
-    /// Adds due deliveries to the buffer if they have the given priority or a higher one. Skips deliveries that are
-    /// already buffered or being sent.
-    /// </summary>
-    /// <returns>The number of deliveries added.</returns>
-    private async Task<int> LoadDueDeliveriesAsync(DeliveryPriority priority, bool atFront)
-    {
-        _isLoading = true;
-        try
-        {
-            var due = await deliveries.ReadDueDeliveriesAsync(
-                Key,
-                priority,
-                time.GetUtcNow(),
-                DeliveriesPerLoad + _loadedDeliveryKeys.Count,
-                CancellationToken.None
-            );
-            var added = due.Where(delivery => _loadedDeliveryKeys.Add(GetDeliveryKey(delivery))).ToList();
-            _buffer.InsertRange(atFront ? 0 : _buffer.Count, added);
-            return added.Count;
-        }
-        finally
-        {
-            _isLoading = false;
-        }
-    }
-
     private void SendBufferedDeliveries()
     {
-        while (_buffer is [var due, ..] && _inFlightRequestCount < GetMaxInFlight(due.Delivery.Priority))
+        while (Buffer.Next is { } due && _inFlightRequestCount < GetMaxInFlight(due.Delivery.Priority))
         {
-            _buffer.RemoveAt(0);
+            Buffer.RemoveNext();
             _inFlightRequestCount++;
             _ = SendAndWakeAsync(due);
         }
@@ -285,14 +212,6 @@ internal sealed partial class PushQueueGrain(
             DeliveryPriority.Bulk => MaxRequests,
             _ => MaxBroadcastRequests,
         };
-    }
-
-    private void ClearBuffer()
-    {
-        _loadedDeliveryKeys.ExceptWith(_buffer.Select(GetDeliveryKey));
-        _buffer.Clear();
-        _hasLoadedAllDueDeliveries = false;
-        _shouldCheckDatabase = true;
     }
 
     private void ScheduleSendLoop(TimeSpan wait)
@@ -324,6 +243,4 @@ internal sealed partial class PushQueueGrain(
         Message = "Could not read or update the deliveries for {Origin} (partition {Part}). Retrying later."
     )]
     private partial void LogDatabaseFailure(Exception exception, string origin, int part);
-
-    private readonly record struct DeliveryKey(string User, string Notification, string Device);
 }
