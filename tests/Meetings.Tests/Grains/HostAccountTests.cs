@@ -26,7 +26,7 @@ public sealed class HostAccountTests(SharedCluster cluster)
         await AssertJoinsAsync(MeetingStatus.Done, guest);
         Assert.NotNull((await world.Meeting.FindLinkAsync(own.Key))!.Revoked);
 
-        await accounts.TryDeleteAsync(id, Cancellation);
+        await world.Cluster.Services.GetRequiredService<StaffAccountDeleter>().TryDeleteAsync(id, Cancellation);
         await AssertJoinsAsync(MeetingStatus.Revoked, own, invited);
 
         await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await world.CreateAccountAsync("Marie")));

@@ -247,11 +247,12 @@ internal sealed class MeetingWorld : IAsyncDisposable
         }
 
         var accounts = Cluster.Services.GetRequiredService<StaffAccountStore>();
+        var deleter = Cluster.Services.GetRequiredService<StaffAccountDeleter>();
         foreach (var id in _accountIds)
         {
             // The last administrator cannot be deleted while active.
             await accounts.TryDeactivateAsync(id, allowLastAdmin: true, CancellationToken.None);
-            Assert.True(await accounts.TryDeleteAsync(id, CancellationToken.None));
+            Assert.True(await deleter.TryDeleteAsync(id, CancellationToken.None));
         }
 
         await Cluster

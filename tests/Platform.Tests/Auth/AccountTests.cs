@@ -94,7 +94,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         using var owner = await JoinAsync("auditor");
         using var browser = OpenBrowser();
         var guesses = Enumerable
-            .Range(0, StaffAccountStore.MaxFailures)
+            .Range(0, StaffPasswordStore.MaxFailures)
             .Select(guess => browser.TrySignInAsync(_email, $"guess {guess}"));
 
         var wrong = await Task.WhenAll(guesses);
@@ -102,7 +102,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
 
         Assert.All(wrong.Concat(others), error => Assert.Equal("sign_in_failed", error));
         Assert.Equal(HttpStatusCode.Unauthorized, await browser.GetStatusAsync());
-        api.AdvanceClock(TimeSpan.FromMinutes(StaffAccountStore.LockoutMinutes));
+        api.AdvanceClock(TimeSpan.FromMinutes(StaffPasswordStore.LockoutMinutes));
         Assert.Null(await browser.TrySignInAsync(_email.ToUpperInvariant()));
         Assert.Equal(HttpStatusCode.OK, await browser.GetStatusAsync());
     }
@@ -115,9 +115,13 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         var accounts = api.Services.GetRequiredService<StaffAccountStore>();
         var account = await accounts.FindByEmailAsync(_email, Cancellation);
         Assert.NotNull(account);
-        for (var guess = 0; guess < StaffAccountStore.MaxFailures; guess++)
+        for (var guess = 0; guess < StaffPasswordStore.MaxFailures; guess++)
         {
-            Assert.True(await accounts.TryCountAttemptAsync(account.Id, Cancellation));
+            Assert.True(
+                await api
+                    .Services.GetRequiredService<StaffPasswordStore>()
+                    .TryCountAttemptAsync(account.Id, Cancellation)
+            );
         }
 
         Assert.Null(await TryChangePasswordAsync(owner, StaffBrowser.Password));

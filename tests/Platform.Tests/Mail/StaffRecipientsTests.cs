@@ -86,8 +86,11 @@ public sealed class StaffRecipientsTests
             change switch
             {
                 "reactivated" => accounts.ReactivateAsync(id, Cancellation),
-                "deleted" or "deleted and invited again" => accounts.TryDeleteAsync(id, Cancellation),
-                "deleted by retention" => accounts.DeleteDeactivatedAsync(DateTimeOffset.MaxValue, Cancellation),
+                "deleted" or "deleted and invited again" => Outbox.AccountDeleter.TryDeleteAsync(id, Cancellation),
+                "deleted by retention" => Outbox.AccountDeleter.DeleteDeactivatedAsync(
+                    DateTimeOffset.MaxValue,
+                    Cancellation
+                ),
                 "role removed" or "role given back" => accounts.TrySetRolesAsync(id, [new("desk", [])], Cancellation),
                 "role expired" => accounts.TrySetRolesAsync(id, [new(Role, [], _time.GetUtcNow())], Cancellation),
                 "promoted" => accounts.TrySetRolesAsync(id, [new(StaffAccount.AdminRole, [])], Cancellation),

@@ -118,7 +118,7 @@ public sealed class AdministratorErasureTests : IAsyncLifetime
         var link = new StaffLink(Encoding.UTF8.GetBytes(name), TimeProvider.System.GetUtcNow().AddDays(1));
         var active = invited with { PasswordHash = "hash", Stamp = StaffAccount.CreateStamp() };
         Assert.True(await Accounts.TryInviteAsync(invited, link, Cancellation));
-        Assert.True(await Accounts.TryUseLinkAsync(active, link.Hash, Cancellation));
+        Assert.True(await _api.Services.GetRequiredService<StaffPasswordStore>().TryUseLinkAsync(active, link.Hash, Cancellation));
         return active.Id;
     }
 

@@ -19,6 +19,8 @@ public sealed class TestOutbox(TimeProvider time)
 
     public StaffAccountStore Accounts => _services.GetRequiredService<StaffAccountStore>();
 
+    public StaffAccountDeleter AccountDeleter => _services.GetRequiredService<StaffAccountDeleter>();
+
     public MailStore Store => new(Tables, unownedKinds: [], _services.GetServices<IMailFailureRecorder>(), time);
 
     public MailQueue Queue => new(Store, Tables.Signals, time);

@@ -9,8 +9,8 @@ internal static class AccountProblems
         400,
         Translatable(
             "The email address or password is wrong. After {attempts} wrong passwords, you must wait {minutes} minutes.",
-            StaffAccountStore.MaxFailures,
-            StaffAccountStore.LockoutMinutes
+            StaffPasswordStore.MaxFailures,
+            StaffPasswordStore.LockoutMinutes
         )
     );
     public static readonly Problem WrongPassword = new(
@@ -18,8 +18,8 @@ internal static class AccountProblems
         400,
         Translatable(
             "The current password is wrong. After {attempts} wrong passwords, you must wait {minutes} minutes.",
-            StaffAccountStore.MaxFailures,
-            StaffAccountStore.LockoutMinutes
+            StaffPasswordStore.MaxFailures,
+            StaffPasswordStore.LockoutMinutes
         )
     );
     public static readonly Problem WeakPassword = new(

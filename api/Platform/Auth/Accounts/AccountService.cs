@@ -3,6 +3,8 @@ namespace Actors.Api.Auth;
 /// <summary>What people who are not signed in can do: sign in with a password, use a link, or ask for one.</summary>
 internal sealed class AccountService(
     StaffAccountStore accounts,
+    StaffLinkStore linkStore,
+    StaffPasswordStore passwordStore,
     PasswordService passwords,
     AccountLinks links,
     CredentialNotices notices,
@@ -56,7 +58,7 @@ internal sealed class AccountService(
         var (link, url) = links.Create(baseUrl + AccountLinks.ResetPath, s_resetLifetime);
         if (
             await FindByEmailAsync(email, http.RequestAborted) is { } account
-            && await accounts.TryAddLinkAsync(account.Id, link, s_minResetInterval, CancellationToken.None)
+            && await linkStore.TryAddLinkAsync(account.Id, link, s_minResetInterval, CancellationToken.None)
         )
         {
             await links.SendAsync(account, link, url, CancellationToken.None);
@@ -92,7 +94,7 @@ internal sealed class AccountService(
             PasswordHash = await passwords.HashNewAsync(account, password, http.RequestAborted),
             Stamp = StaffAccount.CreateStamp(),
         };
-        if (!await accounts.TryUseLinkAsync(changed, hash, CancellationToken.None))
+        if (!await passwordStore.TryUseLinkAsync(changed, hash, CancellationToken.None))
         {
             throw new ProblemException(AccountProblems.InvalidLink);
         }
@@ -144,11 +146,11 @@ internal sealed class AccountService(
             : null;
 
     private async Task<StaffAccount> GetByLinkAsync(HttpContext http, byte[] hash) =>
-        await accounts.FindByLinkAsync(hash, http.RequestAborted)
+        await linkStore.FindByLinkAsync(hash, http.RequestAborted)
         ?? throw await SignInLimiter.CountFailureAsync(http, AccountProblems.InvalidLink);
 
     private async Task<bool> IsValidSetupLinkAsync(byte[] hash, CancellationToken cancellationToken) =>
-        initialLink.IsOffered && await accounts.IsValidSetupLinkAsync(hash, cancellationToken);
+        initialLink.IsOffered && await linkStore.IsValidSetupLinkAsync(hash, cancellationToken);
 
     private async Task RecordAndSignInAsync(HttpContext http, StaffAccount account, AuditAction action, string change)
     {

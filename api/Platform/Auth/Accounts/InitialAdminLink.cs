@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// data folder can read. Each process creates its own link. All of them stop working once any account exists.
 /// </remarks>
 internal sealed class InitialAdminLink(
-    StaffAccountStore accounts,
+    StaffLinkStore linkStore,
     AccountLinks links,
     AccountOptions options,
     OidcOptions provider,
@@ -24,7 +24,7 @@ internal sealed class InitialAdminLink(
     {
         var path = Path.Combine(data.FullPath, FileName);
         var (link, url) = links.Create(baseUrl + AccountLinks.SetupPath, s_lifetime);
-        if (!IsOffered || !await accounts.TryAddSetupLinkAsync(link, cancellationToken))
+        if (!IsOffered || !await linkStore.TryAddSetupLinkAsync(link, cancellationToken))
         {
             File.Delete(path);
             return null;

@@ -3,6 +3,7 @@ namespace Actors.Api.Auth;
 /// <summary>What signed-in staff can do with their own account. It needs no scope.</summary>
 internal sealed class OwnAccountService(
     StaffAccountStore accounts,
+    StaffPasswordStore passwordStore,
     PasskeyStore passkeys,
     PasswordService passwords,
     SignInLimiter limiter,
@@ -50,7 +51,13 @@ internal sealed class OwnAccountService(
         var hash = await passwords.HashNewAsync(account, newPassword, http.RequestAborted);
         var session = SessionService.GetSessionId(http.User) ?? "";
         if (
-            !await accounts.TryChangePasswordAsync(account, hash, session, keepPasskeysAndLinks, CancellationToken.None)
+            !await passwordStore.TryChangePasswordAsync(
+                account,
+                hash,
+                session,
+                keepPasskeysAndLinks,
+                CancellationToken.None
+            )
         )
         {
             throw new ProblemException(AccountProblems.WrongPassword);

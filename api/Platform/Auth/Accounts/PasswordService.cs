@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Identity;
 namespace Actors.Api.Auth;
 
 /// <summary>Hashes and verifies passwords. It uses at most half of the processors, so that scans never wait.</summary>
-internal sealed class PasswordService(StaffAccountStore accounts, IPasswordHasher<object> hasher)
+internal sealed class PasswordService(StaffPasswordStore passwordStore, IPasswordHasher<object> hasher)
 {
     private const int MaxQueuedHashes = 64;
 
@@ -36,7 +36,7 @@ internal sealed class PasswordService(StaffAccountStore accounts, IPasswordHashe
         using var lease = await AcquireAsync(caller, cancellationToken);
         if (
             account?.PasswordHash is not { } hash
-            || (!isKnownBrowser && !await accounts.TryCountAttemptAsync(account.Id, cancellationToken))
+            || (!isKnownBrowser && !await passwordStore.TryCountAttemptAsync(account.Id, cancellationToken))
         )
         {
             _ = hasher.HashPassword(s_anyUser, password);
@@ -50,7 +50,7 @@ internal sealed class PasswordService(StaffAccountStore accounts, IPasswordHashe
 
         if (!isKnownBrowser)
         {
-            await accounts.ClearFailuresAsync(account.Id, CancellationToken.None);
+            await passwordStore.ClearFailuresAsync(account.Id, CancellationToken.None);
         }
 
         return true;

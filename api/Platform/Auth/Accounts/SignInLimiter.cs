@@ -23,7 +23,7 @@ internal sealed class SignInLimiter(
             // The account's known browsers share a limit and a turn of their own, which strangers cannot use up.
             isKnownBrowser = true;
             caller = QueueCaller.ForAccount(account.Id);
-            requester = new Requester($"browser {account.Id}", StaffAccountStore.MaxFailures, requester.Address);
+            requester = new Requester($"browser {account.Id}", StaffPasswordStore.MaxFailures, requester.Address);
         }
 
         var result = await guesses.EvaluateAsync(

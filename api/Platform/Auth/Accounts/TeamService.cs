@@ -5,6 +5,7 @@ namespace Actors.Api.Auth;
 /// <summary>Lets administrators invite staff and manage their accounts. The audit log names accounts by ID.</summary>
 internal sealed class TeamService(
     StaffAccountStore accounts,
+    StaffLinkStore linkStore,
     AccountLinks links,
     CredentialNotices notices,
     AccountOptions options,
@@ -85,7 +86,7 @@ internal sealed class TeamService(
 
             await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
             var (link, url) = CreateLink(caller, account);
-            if (!await accounts.TryReplaceLinksAsync(account.Id, link, cancellationToken))
+            if (!await linkStore.TryReplaceLinksAsync(account.Id, link, cancellationToken))
             {
                 throw new ProblemException(
                     Problem.Conflict,

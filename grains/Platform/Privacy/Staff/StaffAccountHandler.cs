@@ -3,6 +3,7 @@ namespace Actors.Privacy;
 /// <summary>Finds, exports and erases staff accounts.</summary>
 public sealed class StaffAccountHandler(
     StaffAccountStore accounts,
+    StaffAccountDeleter deleter,
     PasskeyStore passkeys,
     SessionStore sessions,
     IEnumerable<RoleDescription> roles
@@ -75,7 +76,7 @@ public sealed class StaffAccountHandler(
     /// <remarks>A request deactivates its account, so only one that was reactivated since can be refused.</remarks>
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
-        if (!await accounts.TryDeleteAsync(id, cancellationToken))
+        if (!await deleter.TryDeleteAsync(id, cancellationToken))
         {
             throw new ErasureRefusedException("The account is the last administrator.");
         }

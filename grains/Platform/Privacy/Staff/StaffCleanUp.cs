@@ -2,7 +2,8 @@ namespace Actors.Privacy;
 
 /// <summary>Applies <see cref="StaffRetention"/> every hour, and deletes expired sessions and links.</summary>
 internal sealed class StaffCleanUp(
-    StaffAccountStore accounts,
+    StaffLinkStore linkStore,
+    StaffAccountDeleter deleter,
     PasskeyStore passkeys,
     SessionStore sessions,
     RetentionPeriods periods,
@@ -16,10 +17,9 @@ internal sealed class StaffCleanUp(
             [
                 () => sessions.DeleteExpiredAsync(cancellationToken),
                 () => passkeys.DeleteExpiredChallengesAsync(cancellationToken),
-                () => accounts.DeleteSpentLinksAsync(cancellationToken),
-                () =>
-                    ApplyAsync(StaffRetention.DeactivatedAccounts, accounts.DeleteDeactivatedAsync, cancellationToken),
-                () => ApplyAsync(StaffRetention.Invitations, accounts.DeleteUnacceptedAsync, cancellationToken),
+                () => linkStore.DeleteSpentLinksAsync(cancellationToken),
+                () => ApplyAsync(StaffRetention.DeactivatedAccounts, deleter.DeleteDeactivatedAsync, cancellationToken),
+                () => ApplyAsync(StaffRetention.Invitations, deleter.DeleteUnacceptedAsync, cancellationToken),
             ],
             cancellationToken
         );

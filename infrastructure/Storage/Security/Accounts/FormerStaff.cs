@@ -13,7 +13,7 @@ public sealed class FormerStaff(Tables tables, SecretStore secrets)
             cancellationToken
         ) == 1;
 
-    /// <summary>Returns what <see cref="StaffAccountStore"/> stores when it deletes the account with this address.</summary>
+    /// <summary>Returns what <see cref="StaffAccountDeleter"/> stores for an account with this address.</summary>
     internal async Task<string> HashAsync(string address, CancellationToken cancellationToken)
     {
         var key = await secrets.GetOrCreateAsync(

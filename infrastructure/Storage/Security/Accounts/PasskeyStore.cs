@@ -33,7 +33,7 @@ public sealed class PasskeyStore(Tables tables, TimeProvider time)
             {tables.AdvisoryLockSql(AdvisoryLock.StaffAccounts)}
             INSERT INTO staff_passkey (id, account_id, name, credential, created_at)
             SELECT @passkeyId, @id, @Name, @Credential, @CreatedAt
-            WHERE {StaffAccountStore.HasStampSql}
+            WHERE {StaffAccountSql.HasStamp}
               AND (SELECT count(*) FROM staff_passkey WHERE account_id = @id) < @limit
             ON CONFLICT DO NOTHING RETURNING id
             """,

@@ -9,6 +9,12 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
 
     private StaffAccountStore Accounts => Storage.GetService<StaffAccountStore>();
 
+    private StaffLinkStore Links => Storage.GetService<StaffLinkStore>();
+
+    private StaffPasswordStore Passwords => Storage.GetService<StaffPasswordStore>();
+
+    private StaffAccountDeleter Deleter => Storage.GetService<StaffAccountDeleter>();
+
     private PasskeyStore Passkeys => Storage.GetService<PasskeyStore>();
 
     private SessionStore Sessions => Storage.GetService<SessionStore>();
@@ -20,12 +26,12 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
     {
         var account = await JoinAsync("owner");
         var link = new StaffLink(new byte[32], Now.AddDays(1));
-        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, link, Cancellation));
+        Assert.True(await Links.TryReplaceLinksAsync(account.Id, link, Cancellation));
         var waiting = new WaitingMail("row", new(link.GetMailId(account.Id), [], "Reset", "Link"), Now);
-        var reviewer = new StaffLinkReviewer(Accounts);
+        var reviewer = new StaffLinkReviewer(Links);
         Assert.NotNull(await reviewer.ReviewAsync(waiting, Cancellation));
 
-        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
+        Assert.True(await Links.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
 
         Assert.Null(await reviewer.ReviewAsync(waiting, Cancellation));
     }
@@ -45,10 +51,10 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         await mails.MarkFailedAsync(row, "550", retryAt: null, Cancellation);
         Storage.Clock.Advance(TimeSpan.FromDays(31));
         await mails.DeleteFinishedAsync(Now, 10, Cancellation);
-        await Accounts.DeleteSpentLinksAsync(Cancellation);
+        await Links.DeleteSpentLinksAsync(Cancellation);
 
         Assert.True(await HasFailedAsync());
-        Assert.True(await Accounts.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
+        Assert.True(await Links.TryReplaceLinksAsync(account.Id, CreateLink(), Cancellation));
         Assert.False(await HasFailedAsync());
 
         async Task<bool> HasFailedAsync() => (await Accounts.FindAsync(account.Id, Cancellation))!.HasMailFailed;
@@ -60,7 +66,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var account = await JoinAsync("leaver");
         Assert.True(await Accounts.TryDeactivateAsync(account.Id, allowLastAdmin: true, Cancellation));
 
-        Assert.True(await Accounts.TryDeleteAsync(account.Id, Cancellation));
+        Assert.True(await Deleter.TryDeleteAsync(account.Id, Cancellation));
 
         Assert.True(await Storage.GetService<FormerStaff>().ContainsAsync("LEAVER@example.org", Cancellation));
         Assert.False(await Storage.GetService<FormerStaff>().ContainsAsync("other@example.org", Cancellation));
@@ -72,8 +78,8 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         StaffLink[] links = [CreateLink(), CreateLink()];
         foreach (var link in links)
         {
-            Assert.True(await Accounts.TryAddSetupLinkAsync(link, Cancellation));
-            Assert.True(await Accounts.IsValidSetupLinkAsync(link.Hash, Cancellation));
+            Assert.True(await Links.TryAddSetupLinkAsync(link, Cancellation));
+            Assert.True(await Links.IsValidSetupLinkAsync(link.Hash, Cancellation));
         }
 
         var added = await Task.WhenAll(
@@ -82,7 +88,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
 
         Assert.Single(added, isAdded => isAdded);
         Assert.True(await Accounts.HasAnyAsync(Cancellation));
-        Assert.False(await Accounts.TryAddSetupLinkAsync(CreateLink(), Cancellation));
+        Assert.False(await Links.TryAddSetupLinkAsync(CreateLink(), Cancellation));
     }
 
     [Fact]
@@ -98,7 +104,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
 
         Assert.Single(removed, isRemoved => isRemoved);
         var last = removed[0] ? bob : ada;
-        Assert.False(await Accounts.TryDeleteAsync(last.Id, Cancellation));
+        Assert.False(await Deleter.TryDeleteAsync(last.Id, Cancellation));
         Assert.True(await Accounts.AreLastAdminsAsync([last.Id], Cancellation));
         Assert.True(await Accounts.TryDeactivateAsync(last.Id, allowLastAdmin: true, Cancellation));
         Assert.False(await Accounts.AreLastAdminsAsync([last.Id], Cancellation));
@@ -110,12 +116,12 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var ada = await JoinAsync("ada");
 
         var counted = await Task.WhenAll(
-            Enumerable.Range(0, 15).Select(_ => Accounts.TryCountAttemptAsync(ada.Id, Cancellation))
+            Enumerable.Range(0, 15).Select(_ => Passwords.TryCountAttemptAsync(ada.Id, Cancellation))
         );
 
-        Assert.Equal(StaffAccountStore.MaxFailures, counted.Count(isCounted => isCounted));
-        await Accounts.ClearFailuresAsync(ada.Id, Cancellation);
-        Assert.True(await Accounts.TryCountAttemptAsync(ada.Id, Cancellation));
+        Assert.Equal(StaffPasswordStore.MaxFailures, counted.Count(isCounted => isCounted));
+        await Passwords.ClearFailuresAsync(ada.Id, Cancellation);
+        Assert.True(await Passwords.TryCountAttemptAsync(ada.Id, Cancellation));
     }
 
     [Fact]
@@ -124,21 +130,21 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var ada = await JoinAsync("ada");
         await SignInAsync(ada, "kept");
         var link = CreateLink();
-        Assert.True(await Accounts.TryAddLinkAsync(ada.Id, link, TimeSpan.FromMinutes(1), Cancellation));
-        Assert.False(await Accounts.TryAddLinkAsync(ada.Id, CreateLink(), TimeSpan.FromMinutes(1), Cancellation));
-        Assert.NotNull(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
+        Assert.True(await Links.TryAddLinkAsync(ada.Id, link, TimeSpan.FromMinutes(1), Cancellation));
+        Assert.False(await Links.TryAddLinkAsync(ada.Id, CreateLink(), TimeSpan.FromMinutes(1), Cancellation));
+        Assert.NotNull(await Links.FindByLinkAsync(link.Hash, Cancellation));
 
         Assert.True(
-            await Accounts.TryChangePasswordAsync(ada, "new", "kept", keepPasskeysAndLinks: false, Cancellation)
+            await Passwords.TryChangePasswordAsync(ada, "new", "kept", keepPasskeysAndLinks: false, Cancellation)
         );
         await SignInAsync(ada, "late");
 
         var session = Assert.Single(await Sessions.FindValidAsync(["kept", "late"], Cancellation));
         Assert.Equal("kept", session.Id);
         Assert.Equal("admin", Assert.Single(session.Roles!).Role);
-        Assert.Null(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
+        Assert.Null(await Links.FindByLinkAsync(link.Hash, Cancellation));
         Assert.False(
-            await Accounts.TryChangePasswordAsync(ada, "stale", "kept", keepPasskeysAndLinks: false, Cancellation)
+            await Passwords.TryChangePasswordAsync(ada, "stale", "kept", keepPasskeysAndLinks: false, Cancellation)
         );
         Assert.False(await Passkeys.TryAddAsync(CreatePasskey(ada), ada.Stamp, Cancellation));
     }
@@ -197,9 +203,9 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var leaver = await JoinAsync("leaver");
         Assert.True(await Accounts.TrySetRolesAsync(leaver.Id, [new("admin", [], Now.AddHours(1))], Cancellation));
         var link = CreateLink() with { IssuedBy = leaver.Id };
-        Assert.True(await Accounts.TryReplaceLinksAsync(owner.Id, link, Cancellation));
-        await Accounts.DeleteSpentLinksAsync(Cancellation);
-        Assert.NotNull(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
+        Assert.True(await Links.TryReplaceLinksAsync(owner.Id, link, Cancellation));
+        await Links.DeleteSpentLinksAsync(Cancellation);
+        Assert.NotNull(await Links.FindByLinkAsync(link.Hash, Cancellation));
 
         switch (loss)
         {
@@ -214,13 +220,13 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
                 Storage.Clock.Advance(TimeSpan.FromHours(1));
                 break;
             default:
-                await Accounts.TryDeleteAsync(leaver.Id, Cancellation);
+                await Deleter.TryDeleteAsync(leaver.Id, Cancellation);
                 break;
         }
 
         var takenOver = owner with { Stamp = StaffAccount.CreateStamp() };
-        Assert.Null(await Accounts.FindByLinkAsync(link.Hash, Cancellation));
-        Assert.False(await Accounts.TryUseLinkAsync(takenOver, link.Hash, Cancellation));
+        Assert.Null(await Links.FindByLinkAsync(link.Hash, Cancellation));
+        Assert.False(await Passwords.TryUseLinkAsync(takenOver, link.Hash, Cancellation));
     }
 
     [Fact]
@@ -234,7 +240,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var tokens = Storage.GetService<TokenStore>();
         var createdBy = $"{ada.Name} ({ada.Id}), kiosk pairing";
         await tokens.InsertAsync(new("t", "Kiosk", ["admin"], [1], Now, null, null, createdBy), Cancellation);
-        var handler = new StaffAccountHandler(Accounts, Passkeys, Sessions, roles: []);
+        var handler = new StaffAccountHandler(Accounts, Deleter, Passkeys, Sessions, roles: []);
         Assert.Equal(ada.Id, Assert.Single(await handler.FindAsync(new("muller ADA"), Cancellation)).Id);
         Assert.Equal(ada.Id, Assert.Single(await handler.FindAsync(new("ADA@example.org"), Cancellation)).Id);
         Assert.All((await handler.ExportAsync(ada.Id, Cancellation))!, section => Assert.Single(section.Items));
@@ -261,13 +267,13 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         await Accounts.TryDeactivateAsync(back.Id, allowLastAdmin: false, Cancellation);
         await Accounts.ReactivateAsync(back.Id, Cancellation);
         Storage.Clock.Advance(TimeSpan.FromDays(200));
-        Assert.True(await Accounts.TryReplaceLinksAsync(reinvited.Id, CreateLink(), Cancellation));
+        Assert.True(await Links.TryReplaceLinksAsync(reinvited.Id, CreateLink(), Cancellation));
 
-        await Accounts.DeleteSpentLinksAsync(Cancellation);
+        await Links.DeleteSpentLinksAsync(Cancellation);
         await Passkeys.DeleteExpiredChallengesAsync(Cancellation);
         await Sessions.DeleteExpiredAsync(Cancellation);
-        await Accounts.DeleteDeactivatedAsync(Now.AddDays(-180), Cancellation);
-        await Accounts.DeleteUnacceptedAsync(Now.AddDays(-30), Cancellation);
+        await Deleter.DeleteDeactivatedAsync(Now.AddDays(-180), Cancellation);
+        await Deleter.DeleteUnacceptedAsync(Now.AddDays(-30), Cancellation);
 
         var kept = await Accounts.ListAsync(new(), Cancellation);
         Assert.Equal(["active Müller", "back Müller", "reinvited Müller"], kept.Items.Select(account => account.Name));
@@ -308,7 +314,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var link = CreateLink();
         var active = invited with { PasswordHash = "hash", Stamp = StaffAccount.CreateStamp() };
         Assert.True(await Accounts.TryInviteAsync(invited, link, Cancellation));
-        Assert.True(await Accounts.TryUseLinkAsync(active, link.Hash, Cancellation));
+        Assert.True(await Passwords.TryUseLinkAsync(active, link.Hash, Cancellation));
         return active;
     }
 
