@@ -104,18 +104,16 @@ internal static class BackupCommands
         // A piped backup has no folder of its own, and on PostgreSQL the data folder has no list.
         var listBeside = GetListBeside(file)
             ?? (database is null ? null : Path.Combine(automatic.FullPath, ErasureFile.DefaultName));
-        var backups = new BackupService(
-            schemas,
-            data.FullPath,
-            database,
-            UploadStorage.Find(schemas)?.GetFolder(boundSettings),
-            passphrase,
-            TimeProvider.System
-        )
+        var uploadFolder = UploadStorage.Find(schemas)?.GetFolder(boundSettings);
+        var source = new BackupSource(schemas, data.FullPath, database, uploadFolder)
         {
             WorkRoot = options.GetWorkRoot(data, database),
+        };
+        var secrets = settings.GetSettings<SecretsOptions>();
+        var restore = new RestoreOptions
+        {
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
-            Secrets = settings.GetSettings<SecretsOptions>(),
+            Secrets = secrets,
             Settings = settings.GetSettings<EffectiveSettings>(),
             AdditionalErasures = ErasureCommands.ReadOption(parsed),
             ErasuresBesideBackup = hasOwnList ? null : parsed.GetValue(s_erasuresBesideOption) ?? listBeside,
@@ -125,6 +123,8 @@ internal static class BackupCommands
             ReportUpgrade = Console.Error.WriteLine,
             IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
         };
+        var writer = new BackupWriter(source, passphrase, secrets, TimeProvider.System);
+        var restorer = new BackupRestorer(source, passphrase, restore, TimeProvider.System);
         using var stop = new CancellationTokenSource();
         using var interruption = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
@@ -132,8 +132,8 @@ internal static class BackupCommands
         try
         {
             contents = input is null
-                ? await WriteAsync(backups.Writer, file, stop.Token)
-                : await backups.RestoreAsync(input.Content, parsed.GetValue(s_replaceOption), stop.Token);
+                ? await WriteAsync(writer, file, stop.Token)
+                : await restorer.RestoreAsync(input.Content, parsed.GetValue(s_replaceOption), stop.Token);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -175,7 +175,7 @@ internal static class BackupCommands
 
         if (contents is { Erasures: { } erasures, Loss: { } loss })
         {
-            var lines = RestoreTexts.Describe(loss, erasures, schemas, backups.IsPlannedMove);
+            var lines = RestoreTexts.Describe(loss, erasures, schemas, restore.IsPlannedMove);
             await output.WriteLineAsync(string.Join('\n', lines));
         }
 
@@ -198,7 +198,7 @@ internal static class BackupCommands
         }
 
         await using var stores = new ServiceCollection()
-            .AddSingleton(backups.Secrets)
+            .AddSingleton(secrets)
             .AddActorsStorage(ApiModules.Grains, data.FullPath, database, exclusive: false)
             .BuildServiceProvider();
 

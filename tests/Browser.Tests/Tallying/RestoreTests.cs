@@ -14,16 +14,14 @@ public sealed class RestoreTests
         var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         var north = await door.AddReaderAsync("Porte nord", Cancellation);
         var south = await door.AddReaderAsync("Porte sud", Cancellation);
-        var backups = new BackupService(
+        var data = new BackupSource(
             SiloModules.All.GetSchemas(),
             api.DataPath,
-            null,
-            null,
-            null,
-            TimeProvider.System
+            connectionString: null,
+            uploadFolder: null
         );
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await new BackupWriter(data, passphrase: null, new(), TimeProvider.System).WriteAsync(backup, Cancellation);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
@@ -36,7 +34,11 @@ public sealed class RestoreTests
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await new BackupRestorer(data, passphrase: null, new(), TimeProvider.System).RestoreAsync(
+            backup,
+            replace: true,
+            Cancellation
+        );
         await api.RestartAsync();
         Assert.Equal("first", await door.ScanAsync(south, certificate, Cancellation));
         await page.OpenAsync(north);

@@ -261,21 +261,23 @@ public sealed class PermitKindTests
             },
             Cancellation
         );
-        var backups = new BackupService(
+        var data = new BackupSource(
             [.. api.Services.GetServices<ModuleSchema>()],
             api.DataPath,
             connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
+            uploadFolder: null
         );
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await new BackupWriter(data, passphrase: null, new(), TimeProvider.System).WriteAsync(backup, Cancellation);
         using var renamed = await client.PutAsJsonAsync($"{Register}/kinds/shop", new { name = "Store" }, Cancellation);
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await new BackupRestorer(data, passphrase: null, new(), TimeProvider.System).RestoreAsync(
+            backup,
+            replace: true,
+            Cancellation
+        );
         await api.RestartAsync();
 
         using var listed = await client.GetAsync($"{Register}?kind=shop".ToUri(), Cancellation);

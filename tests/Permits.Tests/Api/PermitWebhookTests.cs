@@ -185,22 +185,24 @@ public sealed class PermitWebhookTests : IAsyncLifetime
     [Fact]
     public async Task Restore_ThatRepeatsAWithdrawal_ReportsItAgain()
     {
-        var backups = new BackupService(
+        var data = new BackupSource(
             TestModules.All.GetSchemas(),
             _office.Api.DataPath,
             connectionString: null,
-            UploadStorage.Find(TestModules.All.GetSchemas())?.GetFolder(_office.Api.Services),
-            passphrase: null,
-            _office.Clock
+            UploadStorage.Find(TestModules.All.GetSchemas())?.GetFolder(_office.Api.Services)
         );
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await new BackupWriter(data, passphrase: null, new(), _office.Clock).WriteAsync(backup, Cancellation);
         await _office.PostAsync($"/api/permits/4321-{First}/withdraw");
         Assert.Single(await ReceiveAsync());
 
         await _office.Api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await new BackupRestorer(data, passphrase: null, new(), _office.Clock).RestoreAsync(
+            backup,
+            replace: true,
+            Cancellation
+        );
         await _office.Api.RestartAsync(InternalHosts);
         await _office.Api.Services.GetRequiredService<RestoreGate>().WaitAsync(Cancellation);
 

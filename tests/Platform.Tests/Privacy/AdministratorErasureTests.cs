@@ -58,13 +58,12 @@ public sealed class AdministratorErasureTests : IAsyncLifetime
     [Fact]
     public async Task StoredErasure_OfTheOnlyAdministrator_IsRefusedAndNoRestoreRepeatsIt()
     {
-        var backups = CreateBackupService();
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await CreateWriter().WriteAsync(backup, Cancellation);
         await Erasures.RequestAsync(Kind, _ada, Cancellation);
         await WaitForStateAsync("refused");
 
-        await RestoreAsync(backups, backup);
+        await RestoreAsync(backup);
 
         await WaitForStateAsync("refused");
         Assert.True((await Accounts.FindAsync(_ada, Cancellation))!.IsActive);
@@ -73,35 +72,32 @@ public sealed class AdministratorErasureTests : IAsyncLifetime
     [Fact]
     public async Task Restore_OfABackupWhoseOnlyAdministratorWasErasedLater_ErasesHer()
     {
-        var backups = CreateBackupService(
-            new KnownErasure(Kind, ErasureFingerprint.Compute(Kind, _ada), TimeProvider.System.GetUtcNow(), _ada)
+        var erasure = new KnownErasure(
+            Kind,
+            ErasureFingerprint.Compute(Kind, _ada),
+            TimeProvider.System.GetUtcNow(),
+            _ada
         );
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await CreateWriter().WriteAsync(backup, Cancellation);
 
-        await RestoreAsync(backups, backup);
+        await RestoreAsync(backup, erasure);
 
         Assert.Null(await Accounts.FindAsync(_ada, Cancellation));
     }
 
-    private BackupService CreateBackupService(params KnownErasure[] erasures) =>
-        new(
-            [.. _api.Services.GetServices<ModuleSchema>()],
-            _api.DataPath,
-            connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        )
-        {
-            AdditionalErasures = erasures,
-        };
+    private BackupSource GetData() =>
+        new([.. _api.Services.GetServices<ModuleSchema>()], _api.DataPath, connectionString: null, uploadFolder: null);
 
-    private async Task RestoreAsync(BackupService backups, MemoryStream backup)
+    private BackupWriter CreateWriter() => new(GetData(), passphrase: null, new(), TimeProvider.System);
+
+    private async Task RestoreAsync(MemoryStream backup, params KnownErasure[] erasures)
     {
+        var options = new RestoreOptions { AdditionalErasures = erasures };
+        var restorer = new BackupRestorer(GetData(), passphrase: null, options, TimeProvider.System);
         await _api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await _api.RestartAsync();
         await _api.Services.GetRequiredService<RestoreGate>().WaitAsync(Cancellation);
     }
@@ -118,7 +114,11 @@ public sealed class AdministratorErasureTests : IAsyncLifetime
         var link = new StaffLink(Encoding.UTF8.GetBytes(name), TimeProvider.System.GetUtcNow().AddDays(1));
         var active = invited with { PasswordHash = "hash", Stamp = StaffAccount.CreateStamp() };
         Assert.True(await Accounts.TryInviteAsync(invited, link, Cancellation));
-        Assert.True(await _api.Services.GetRequiredService<StaffPasswordStore>().TryUseLinkAsync(active, link.Hash, Cancellation));
+        Assert.True(
+            await _api
+                .Services.GetRequiredService<StaffPasswordStore>()
+                .TryUseLinkAsync(active, link.Hash, Cancellation)
+        );
         return active.Id;
     }
 

@@ -30,16 +30,15 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     {
         // The count in the first packet (RFC 4880, 5.3): after the header, four one-byte fields and the salt.
         const int CostOffset = 2 + 4 + 8;
-        var service = new BackupService(
+        var data = new BackupSource(
             SiloModules.All.GetSchemas(),
             _folder.Path,
             connectionString: null,
-            uploadFolder: null,
-            BackupSample.Passphrase,
-            TimeProvider.System
+            uploadFolder: null
         );
+        var writer = new BackupWriter(data, BackupSample.Passphrase, new(), TimeProvider.System);
 
-        Assert.Equal(0xff, service.KeyDerivationCost);
+        Assert.Equal(0xff, writer.KeyDerivationCost);
         Assert.Equal(0xff, new BackupOptions().KeyDerivationCost);
         Assert.Equal(Installation.KeyDerivationCost, backup.Bytes[CostOffset]);
     }

@@ -71,14 +71,16 @@ public sealed class SqliteBackupTests : BackupConformance
             await serving.GetRequiredService<PrintFileList>().UpsertAsync(file, BackupSample.Now, Cancellation);
         }
 
-        var contents = await new BackupService(
+        var data = new BackupSource(
             SiloModules.All.GetSchemas(),
             source.Folder,
             connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        ).WriteAsync(Stream.Null, Cancellation);
+            uploadFolder: null
+        );
+        var contents = await new BackupWriter(data, passphrase: null, new(), TimeProvider.System).WriteAsync(
+            Stream.Null,
+            Cancellation
+        );
         Assert.Equal(1, contents.MissingUploadCount);
 
         await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancellation);

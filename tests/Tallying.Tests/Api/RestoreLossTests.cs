@@ -24,16 +24,17 @@ public sealed class RestoreLossTests
         var stolen = await SendAsync(client, "/qrcode/fair/save-reader/", new { name = "X", enable_tallying = true });
         var stolenId = (string)stolen["data"]!["uuid"]!;
         await SendAsync(client, $"{Campaign}/sign-up", new { isPublished = true }, HttpMethod.Put);
-        var backups = CreateBackupService(api);
+        var writer = CreateWriter(api);
+        var restorer = CreateRestorer(api);
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await writer.WriteAsync(backup, Cancellation);
         await SendAsync(client, $"{Campaign}/readers/{stolenId}/end", body: null);
         await SendAsync(client, $"{Campaign}/certificates/{replaced}/replace", body: null);
         await SendAsync(client, "/qrcode/fair/save-certificate/", new { data = new { name = "=Grace" } });
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await api.RestartAsync(s_mailSettings);
 
         Assert.Equal("revoked", await door.AskAsync(replaced));
@@ -72,9 +73,10 @@ public sealed class RestoreLossTests
         using var client = api.CreateClient();
         var kept = await RecoveringReader.CreateCampaignWithTicketAsync(client);
         await using var hook = await CampaignWebhook.CreateAsync(client, "fair", "ticket_revoked");
-        var backups = CreateBackupService(api);
+        var writer = CreateWriter(api);
+        var restorer = CreateRestorer(api);
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await writer.WriteAsync(backup, Cancellation);
         var later = await SendAsync(client, $"{Campaign}/certificates", new { data = new { name = "Grace" } });
         await SendAsync(client, $"{Campaign}/certificates/{kept}/revoke", body: null);
         await SendAsync(client, $"{Campaign}/certificates/{later["id"]}/revoke", body: null);
@@ -82,7 +84,7 @@ public sealed class RestoreLossTests
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await api.RestartAsync(settings);
 
         await hook.ExpectAsync("ticket_revoked system restore 2");
@@ -95,15 +97,16 @@ public sealed class RestoreLossTests
         using var client = api.CreateClient();
         await RecoveringReader.CreateCampaignWithTicketAsync(client);
         await SendAsync(client, $"{Campaign}/sessions", new { start = "2090-01-04T14:00", end = "2090-01-04T16:00" });
-        var backups = CreateBackupService(api);
+        var writer = CreateWriter(api);
+        var restorer = CreateRestorer(api);
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await writer.WriteAsync(backup, Cancellation);
         await SendAsync(client, $"{Campaign}/sessions", new { start = "2090-01-11T14:00", end = "2090-01-11T16:00" });
         await SendAsync(client, $"{Campaign}/call-off", new { });
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await api.RestartAsync(s_mailSettings);
 
         var session = Assert.Single((await GetAsync(client, $"{Campaign}/sessions"))["items"]!.AsArray())!;
@@ -120,13 +123,14 @@ public sealed class RestoreLossTests
         using var client = api.CreateClient();
         var ticket = await RecoveringReader.CreateCampaignWithTicketAsync(client);
         await (await RecoveringReader.CreateAsync(client, "North")).AskAsync(ticket);
-        var backups = CreateBackupService(api, isPlannedMove: true);
+        var writer = CreateWriter(api);
+        var restorer = CreateRestorer(api, isPlannedMove: true);
         await api.StopAsync();
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await writer.WriteAsync(backup, Cancellation);
 
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await api.RestartAsync(s_mailSettings);
 
         var status = await GetAsync(client, "/api/status");
@@ -143,9 +147,10 @@ public sealed class RestoreLossTests
         await using var api = await ApiServer.StartAsync(s_mailSettings);
         using var client = api.CreateClient();
         await RecoveringReader.CreateCampaignWithTicketAsync(client);
-        var backups = CreateBackupService(api);
+        var writer = CreateWriter(api);
+        var restorer = CreateRestorer(api);
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await writer.WriteAsync(backup, Cancellation);
         var tickets = new[] { new { id = Guid.NewGuid(), name } };
         await SendAsync(
             client,
@@ -160,7 +165,7 @@ public sealed class RestoreLossTests
 
         await api.StopAsync();
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await restorer.RestoreAsync(backup, replace: true, Cancellation);
         await api.RestartAsync(s_mailSettings);
 
         var found = await SendAsync(client, "/api/privacy/search", new { term = name });
@@ -170,18 +175,14 @@ public sealed class RestoreLossTests
         Assert.Equal(isBuyer, export.ToJsonString().Contains("jo@example.org", StringComparison.Ordinal));
     }
 
-    private static BackupService CreateBackupService(ApiServer api, bool isPlannedMove = false) =>
-        new(
-            [.. api.Services.GetServices<ModuleSchema>()],
-            api.DataPath,
-            connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        )
-        {
-            IsPlannedMove = isPlannedMove,
-        };
+    private static BackupSource GetData(ApiServer api) =>
+        new([.. api.Services.GetServices<ModuleSchema>()], api.DataPath, connectionString: null, uploadFolder: null);
+
+    private static BackupWriter CreateWriter(ApiServer api) =>
+        new(GetData(api), passphrase: null, new(), TimeProvider.System);
+
+    private static BackupRestorer CreateRestorer(ApiServer api, bool isPlannedMove = false) =>
+        new(GetData(api), passphrase: null, new() { IsPlannedMove = isPlannedMove }, TimeProvider.System);
 
     private static bool IsPause(JsonNode? finding) =>
         (string?)finding!["level"] == "error"

@@ -180,21 +180,19 @@ public sealed class RestoredErasureTests : IAsyncLifetime
     {
         var schemas = _api.Services.GetServices<ModuleSchema>().ToList();
         await _api.StopAsync();
-        var backups = new BackupService(
-            schemas,
-            _api.DataPath,
-            connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        )
+        var data = new BackupSource(schemas, _api.DataPath, connectionString: null, uploadFolder: null);
+        var options = new RestoreOptions
         {
             AdditionalErasures = [CreateErasure("attendee", $"{_ada}"), CreateErasure(SlowKind, "large")],
         };
         using var backup = new MemoryStream();
-        await backups.WriteAsync(backup, Cancellation);
+        await new BackupWriter(data, passphrase: null, new(), TimeProvider.System).WriteAsync(backup, Cancellation);
         backup.Position = 0;
-        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await new BackupRestorer(data, passphrase: null, options, TimeProvider.System).RestoreAsync(
+            backup,
+            replace: true,
+            Cancellation
+        );
         while (_receiver.UnreadCount > 0)
         {
             await _receiver.WaitForNextWebhookAsync();

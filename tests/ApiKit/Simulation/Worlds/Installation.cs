@@ -53,17 +53,18 @@ internal sealed class Installation(HostClock clock, string[] settings) : IAsyncD
     public async Task BackUpAsync()
     {
         using var file = new MemoryStream();
-        await CreateBackupService().WriteAsync(file, World.Cancellation);
+        await new BackupWriter(GetData(), passphrase: null, new(), clock).WriteAsync(file, World.Cancellation);
         _backup = file.ToArray();
     }
 
     /// <summary>Does what <c>actors restore --replace</c> does, between a stop and a start.</summary>
     public async Task RestoreAsync()
     {
-        var backups = CreateBackupService();
+        var periods = Services.GetServices<RetentionRule>().ToDictionary(rule => rule.Name, rule => rule.Default);
+        var restorer = new BackupRestorer(GetData(), passphrase: null, new() { DefaultPeriods = periods }, clock);
         await _server!.StopAsync();
         using var file = new MemoryStream(_backup!);
-        await backups.RestoreAsync(file, replace: true, World.Cancellation);
+        await restorer.RestoreAsync(file, replace: true, World.Cancellation);
         WasRestored = true;
         await RestartAsync();
         await Services.GetRequiredService<RestoreGate>().WaitAsync(World.Cancellation);
@@ -80,16 +81,11 @@ internal sealed class Installation(HostClock clock, string[] settings) : IAsyncD
         await _database.DisposeAsync();
     }
 
-    private BackupService CreateBackupService()
+    private BackupSource GetData()
     {
         var schemas = TestModules.All.GetSchemas();
         var uploads = UploadStorage.Find(schemas)?.GetFolder(Services);
-        return new(schemas, _server!.DataPath, _database.ConnectionString, uploads, passphrase: null, clock)
-        {
-            DefaultPeriods = Services
-                .GetServices<RetentionRule>()
-                .ToDictionary(rule => rule.Name, rule => rule.Default),
-        };
+        return new(schemas, _server!.DataPath, _database.ConnectionString, uploads);
     }
 
     private sealed class RouteRecorder(ConcurrentQueue<string> routes) : IStartupFilter

@@ -144,12 +144,10 @@ public abstract class BackupConformance : IDisposable
         var uploads = Path.Combine(file, "uploads");
 
         await Assert.ThrowsAnyAsync<IOException>(() =>
-            new BackupService(
-                SiloModules.All.GetSchemas(),
-                target.Folder,
-                target.Database,
-                uploads,
+            new BackupRestorer(
+                new(SiloModules.All.GetSchemas(), target.Folder, target.Database, uploads),
                 passphrase: null,
+                new(),
                 TimeProvider.System
             ).RestoreAsync(new MemoryStream(backup), replace: false, Cancellation)
         );
@@ -171,18 +169,18 @@ public abstract class BackupConformance : IDisposable
             await EraseAsync(serving, "after", "twice");
         }
 
-        var backups = new BackupService(
+        var data = new BackupSource(
             SiloModules.All.GetSchemas(),
             installation.Folder,
             installation.Database,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        )
+            uploadFolder: null
+        );
+        var options = new RestoreOptions
         {
             AdditionalErasures = [new(Kind, ErasureFingerprint.Compute(Kind, "listed"), BackupSample.Now)],
         };
-        var summary = (await backups.RestoreAsync(new MemoryStream(backup), replace: true, Cancellation)).Erasures!;
+        var restorer = new BackupRestorer(data, passphrase: null, options, TimeProvider.System);
+        var summary = (await restorer.RestoreAsync(new MemoryStream(backup), replace: true, Cancellation)).Erasures!;
 
         Assert.Equal((4, 3), (summary.KnownCount, summary.RepeatedCount));
         Assert.Empty(summary.Warnings);

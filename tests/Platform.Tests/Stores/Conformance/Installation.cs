@@ -119,7 +119,11 @@ public sealed record Installation(string Folder, string? Database)
     public async Task<byte[]> BackUpAsync(string? passphrase = null)
     {
         using var output = new MemoryStream();
-        await CreateBackupService(passphrase).WriteAsync(output, Cancellation);
+        var writer = new BackupWriter(CreateSource(), passphrase, Secrets, Time)
+        {
+            KeyDerivationCost = KeyDerivationCost,
+        };
+        await writer.WriteAsync(output, Cancellation);
         return output.ToArray();
     }
 
@@ -132,17 +136,19 @@ public sealed record Installation(string Folder, string? Database)
             Directory.GetFileSystemEntries(Folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
 
-    internal Task<BackupSummary> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null) =>
-        CreateBackupService(passphrase).RestoreAsync(new MemoryStream(backup), replace, Cancellation);
-
-    private BackupService CreateBackupService(string? passphrase) =>
-        new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null, passphrase, Time)
+    internal Task<BackupSummary> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null)
+    {
+        var options = new RestoreOptions
         {
             Secrets = Secrets,
             AdditionalErasures = Erasures,
             DefaultPeriods = DefaultPeriods,
             IsPlannedMove = IsPlannedMove,
             ReplacesOtherInstallation = ReplacesOtherInstallation,
-            KeyDerivationCost = KeyDerivationCost,
         };
+        var restorer = new BackupRestorer(CreateSource(), passphrase, options, Time);
+        return restorer.RestoreAsync(new MemoryStream(backup), replace, Cancellation);
+    }
+
+    private BackupSource CreateSource() => new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null);
 }
