@@ -215,6 +215,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpMailer>()
             .AddSingleton<TicketMailCounter>()
             .AddSingleton<OutboxStore>()
+            .AddSingleton<RequestedMailReader>()
             .AddSingleton<HolderLanguageStore>()
             .AddSingleton<OutboxRetention>()
             .AddSingleton<ScheduleNotices>()

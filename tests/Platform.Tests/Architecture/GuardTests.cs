@@ -178,6 +178,7 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "TokenAuthenticationHandler",
             // Readers and terminals are not staff.
             "BadgePrinterService",
+            "LookupEndpoints",
             "PointageEndpoints",
             "ReaderSearchService",
             "SnapshotEndpoint",

@@ -36,6 +36,30 @@ public static class ReaderRequests
             : (access, null);
     }
 
+    /// <summary>Runs a handler if the reader is valid, and otherwise returns the error.</summary>
+    internal static async Task<IResult> WithValidReaderAsync(
+        this IGrainFactory grains,
+        TimeProvider time,
+        string? uuid,
+        Func<ReaderInfo, Task<IResult>> handler
+    )
+    {
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
+        return reader is null ? problem!.ToResult() : await handler(reader);
+    }
+
+    /// <summary>Like <see cref="WithValidReaderAsync"/>, for a request that a door makes as it scans.</summary>
+    internal static async Task<IResult> WithScanningReaderAsync(
+        this IGrainFactory grains,
+        TimeProvider time,
+        string? uuid,
+        Func<ReaderInfo, Task<IResult>> handler
+    )
+    {
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time, isPartOfScan: true);
+        return reader is null ? problem!.ToResult() : await handler(reader);
+    }
+
     /// <summary>Returns the reader's identity for the audit log, which must not contain its UUID.</summary>
     public static Caller ToCaller(this ReaderInfo reader, HttpContext http) =>
         new Caller(TallyAuditSubjects.GetActorId(ReaderRules.GetPublicId(reader.Id)), reader.Name, []).WithRequest(

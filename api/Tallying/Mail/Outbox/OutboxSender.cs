@@ -8,6 +8,7 @@ namespace Actors.Api.Tallying.Mail;
 /// </summary>
 internal sealed class OutboxSender(
     OutboxStore outbox,
+    RequestedMailReader requestedMails,
     IEnumerable<IMailComposer> composers,
     TicketMailStore ticketMails,
     TicketLookup tickets,
@@ -59,7 +60,7 @@ internal sealed class OutboxSender(
     private async Task EnqueueBatchAsync(CancellationToken cancellationToken)
     {
         var contexts = new Dictionary<string, TicketContext?>();
-        foreach (var requested in await outbox.ListRequestedAsync(BatchSize, cancellationToken))
+        foreach (var requested in await requestedMails.ListRequestedAsync(BatchSize, cancellationToken))
         {
             if (requested.IsEmpty)
             {

@@ -103,7 +103,9 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         var holders = await Storage.GetService<TicketStore>().ListAsync("expo", since: null, Cancellation);
         await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await mails.RequestEmailsAsync("expo", holders, [], Cancellation);
-        var requested = await queue.ListRequestedAsync(maxUnattempted: 1, Cancellation);
+        var requested = await Storage
+            .GetService<RequestedMailReader>()
+            .ListRequestedAsync(maxUnattempted: 1, Cancellation);
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var ticket = Assert.Single(await Records.ReadChainAsync(certificate.Id, Cancellation));
         Assert.Equal(holders[0].Email, ticket.MailAddress);

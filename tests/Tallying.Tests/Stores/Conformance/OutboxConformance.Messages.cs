@@ -153,7 +153,7 @@ public abstract partial class OutboxConformance<THarness>
     {
         await SaveCertificateAsync("Ada", "ada@example.org");
         await AddMessageAsync();
-        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var mail = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         await Messages.StopAsync(_message, Cancellation);
 
         await EnqueueAsync(mail);
@@ -178,7 +178,7 @@ public abstract partial class OutboxConformance<THarness>
     {
         await ReviewQueueAsync();
         List<string> recipients = [];
-        foreach (var mail in await Outbox.ListRequestedAsync(10, Cancellation))
+        foreach (var mail in await RequestedMails.ListRequestedAsync(10, Cancellation))
         {
             if (mail.IsEmpty)
             {

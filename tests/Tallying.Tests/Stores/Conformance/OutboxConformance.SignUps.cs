@@ -16,10 +16,10 @@ public abstract partial class OutboxConformance<THarness>
 
         Assert.Equal("expo", Assert.Single(await Store.ListWithoutTemplateAsync(Cancellation)));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
-        var first = Assert.Single(await Outbox.ListRequestedAsync(1, Cancellation));
+        var first = Assert.Single(await RequestedMails.ListRequestedAsync(1, Cancellation));
         Assert.Equal(("Zoé", "fr"), (first.Tickets[0].Certificate.Name, first.Language));
         Assert.Equal(1, await Store.CancelPendingAsync("expo", Cancellation));
-        Assert.Equal("fr", Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation)).Language);
+        Assert.Equal("fr", Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation)).Language);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public abstract partial class OutboxConformance<THarness>
         await RequestMailsAsync();
         await AddMessageAsync();
 
-        var mails = await Outbox.ListRequestedAsync(100, Cancellation);
+        var mails = await RequestedMails.ListRequestedAsync(100, Cancellation);
         Assert.Equal(
             ["Anne Message ", "Anne Ticket ", "Zoé Message de", "Zoé Ticket de"],
             mails
@@ -60,7 +60,7 @@ public abstract partial class OutboxConformance<THarness>
         await Store.RequestAwaitedAsync("expo", own, [MailState.Sent], "ru", Cancellation);
         await AddMessageAsync();
 
-        var mails = await Outbox.ListRequestedAsync(10, Cancellation);
+        var mails = await RequestedMails.ListRequestedAsync(10, Cancellation);
         Assert.Equal("ru", Assert.Single(mails, mail => mail.Message is null).Language);
         Assert.Equal(confirmed, Assert.Single(mails, mail => mail.Message is not null).Language);
         Assert.Equal(

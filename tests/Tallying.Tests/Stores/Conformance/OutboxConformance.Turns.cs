@@ -14,7 +14,7 @@ public abstract partial class OutboxConformance<THarness>
         var walkIn = await SaveCertificateAsync("Walk-in", "zoe@example.org");
         await Store.RequestForNewTicketsAsync("expo", [walkIn], attendeeLanguage: null, Cancellation);
 
-        var next = await Outbox.ListRequestedAsync(10, Cancellation);
+        var next = await RequestedMails.ListRequestedAsync(10, Cancellation);
 
         Assert.Equal(
             [("Walk-in", true), ("Guest", false)],
@@ -54,7 +54,7 @@ public abstract partial class OutboxConformance<THarness>
         await SaveCertificateAsync("Zoé", "zoe@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await RequestMailsAsync();
-        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var mail = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         await Outbox.EnqueueAsync(mail, new("zoe", [1]) { Mailing = "expo" }, _june, Cancellation);
         Assert.Equal("expo", (await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
 
@@ -78,7 +78,7 @@ public abstract partial class OutboxConformance<THarness>
         Storage.Clock.Advance(TimeSpan.FromMinutes(1));
         await AddMessageAsync(id: Guid.NewGuid());
 
-        var next = await Outbox.ListRequestedAsync(10, Cancellation);
+        var next = await RequestedMails.ListRequestedAsync(10, Cancellation);
 
         Assert.Equal(Enumerable.Repeat<Guid?>(_message, 5), next.Select(mail => mail.Message));
     }
@@ -93,6 +93,6 @@ public abstract partial class OutboxConformance<THarness>
 
         await AddMessageAsync(search);
 
-        Assert.Equal(isAwaited, (await Outbox.ListRequestedAsync(10, Cancellation))[0].IsAwaited);
+        Assert.Equal(isAwaited, (await RequestedMails.ListRequestedAsync(10, Cancellation))[0].IsAwaited);
     }
 }

@@ -11,6 +11,8 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
     private OutboxStore Outbox => Storage.GetService<OutboxStore>();
 
+    private RequestedMailReader RequestedMails => Storage.GetService<RequestedMailReader>();
+
     private TicketMailCounter Counter => Storage.GetService<TicketMailCounter>();
 
     private MailStore Queue => Storage.GetService<MailStore>();
@@ -46,7 +48,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
 
         Assert.Equal("Zoé", Assert.Single(queued.Items).Name);
         Assert.Equal("Bad", Assert.Single(failed.Items).Name);
-        Assert.Equal("de", Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation)).Template.Language);
+        Assert.Equal("de", Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation)).Template.Language);
     }
 
     [Fact]
@@ -56,7 +58,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await SaveCertificateAsync("Zoé", "zoe@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
         await RequestMailsAsync();
-        var mail = Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+        var mail = Assert.Single(await RequestedMails.ListRequestedAsync(maxUnattempted: 1, Cancellation));
         await EnqueueAsync(mail);
 
         await queue.DeleteUnsentAsync(now.AddDays(1), 10, Cancellation);
@@ -73,7 +75,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await SaveCertificateAsync("Léo", "leo@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await RequestMailsAsync();
-        var requested = await Outbox.ListRequestedAsync(maxUnattempted: 2, Cancellation);
+        var requested = await RequestedMails.ListRequestedAsync(maxUnattempted: 2, Cancellation);
         foreach (var mail in requested)
         {
             await EnqueueAsync(mail);
@@ -107,10 +109,10 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         Assert.Equal(new(1, 0, Queued: 2, 0, Failed: 1), await CountAsync());
         foreach (var _ in Enumerable.Range(0, 2))
         {
-            var mail = Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+            var mail = Assert.Single(await RequestedMails.ListRequestedAsync(maxUnattempted: 1, Cancellation));
             Assert.Equal(await Store.FindTemplateAsync("expo", Cancellation), mail.Template);
             await EnqueueAsync(mail);
-            Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+            Assert.Empty(await RequestedMails.ListRequestedAsync(maxUnattempted: 1, Cancellation));
             if (mail.Tickets[0].Certificate.Id == zoe)
             {
                 await queue.MarkSentAsync(GetQueueId(mail), Cancellation);
@@ -142,7 +144,10 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await SaveCertificateAsync("Zoé", "new@example.org", zoe, revoked: true);
         Assert.Equal(
             "Léo",
-            Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 10, Cancellation)).Tickets[0].Certificate.Name
+            Assert
+                .Single(await RequestedMails.ListRequestedAsync(maxUnattempted: 10, Cancellation))
+                .Tickets[0]
+                .Certificate.Name
         );
         Assert.Null(await TicketStore.FindAsync("gala", zoe, Cancellation));
     }
@@ -154,7 +159,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await Task.WhenAll("abcde".Select(name => SaveCertificateAsync($"{name}", $"{name}@example.org")));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
         await RequestMailsAsync();
-        var mails = await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation);
+        var mails = await RequestedMails.ListRequestedAsync(maxUnattempted: 5, Cancellation);
         foreach (var mail in mails[..4])
         {
             await EnqueueAsync(mail);
@@ -166,14 +171,14 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await Task.WhenAll(
             mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Certificate.Id))
         );
-        Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
+        Assert.Empty(await RequestedMails.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Equal(2, await RequestMailsAsync());
 
         Assert.Equal(
             (0, 4),
             (await Store.CancelPendingAsync("gala", Cancellation), await Store.CancelPendingAsync("expo", Cancellation))
         );
-        Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
+        Assert.Empty(await RequestedMails.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Empty(await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 5, Cancellation));
         Assert.Equal(new(0, Unsent: 4, Queued: 1, 0, 0), await CountAsync());
         Assert.Equal(4, await RequestMailsAsync());
@@ -191,7 +196,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadQueueAsync(Cancellation));
 
         await Outbox.MarkFailedAsync(
-            (await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation))[0],
+            (await RequestedMails.ListRequestedAsync(maxUnattempted: 1, Cancellation))[0],
             "Unreadable",
             Cancellation
         );
@@ -240,7 +245,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await ReviewQueueAsync();
 
         Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
-        var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var next = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         Assert.Equal(leo, Assert.Single(next.Tickets).Certificate.Id);
     }
 
@@ -254,7 +259,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         Assert.Equal(new(1, 1), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
         Assert.Equal(new(0, 0), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
 
-        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var mail = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         Assert.True(mail.ChangesTimes(_july));
         await Outbox.EnqueueAsync(mail, new("july", [1]), _july, Cancellation);
         Assert.Equal(0, (await CountAsync(_july)).Outdated);
@@ -286,7 +291,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         Assert.Equal(new(0, 0), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
         Assert.Equal(
             count,
-            (await Outbox.ListRequestedAsync(10, Cancellation)).Count(mail => mail.ChangesTimes(_july))
+            (await RequestedMails.ListRequestedAsync(10, Cancellation)).Count(mail => mail.ChangesTimes(_july))
         );
     }
 
@@ -295,7 +300,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
     {
         await SendOneTicketAsync();
         await RequestMailsAsync(MailState.Sent);
-        var again = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var again = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         await Outbox.MarkFailedAsync(again, "Mailbox full", Cancellation);
 
         var id = again.Tickets[0].Certificate.Id;
@@ -316,7 +321,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await ReviewQueueAsync();
 
         Assert.False(usages[id].WasSent);
-        var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        var next = Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
         Assert.Equal("Zoé Roy", next.Tickets[0].Certificate.Name);
     }
 
@@ -331,7 +336,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         await ReviewQueueAsync(_july);
 
         Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
-        Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        Assert.Single(await RequestedMails.ListRequestedAsync(10, Cancellation));
     }
 
     private static EntryRules CreateRules(DateOnly day) =>
@@ -369,7 +374,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
     {
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await RequestMailsAsync();
-        var mails = await Outbox.ListRequestedAsync(10, Cancellation);
+        var mails = await RequestedMails.ListRequestedAsync(10, Cancellation);
         await Task.WhenAll(mails.Select(EnqueueAsync));
         return mails;
     }
