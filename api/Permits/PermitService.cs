@@ -5,7 +5,7 @@ namespace Actors.Api.Permits;
 /// <summary>Authorizes, validates and audits the operations on dossiers and their permits.</summary>
 internal sealed class PermitService(
     IGrainFactory grains,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     PermitStore permits,
     CertificateLinks links,
     Tickets tickets,

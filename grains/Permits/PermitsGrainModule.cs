@@ -98,6 +98,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<WebhookEventType>(AlertWebhookEvents.Opened)
             .AddSingleton(DossierSourceStore.TokenColumn)
             .AddSingleton<DossierStore>()
+            .AddSingleton<DossierQueries>()
             .AddSingleton<DossierSourceStore>()
             .AddSingleton<AlertStore>()
             .AddSingleton<DossierSearchStore>()

@@ -7,7 +7,7 @@ namespace Actors.Permits;
 /// that only one operation on it runs at a time.
 /// </summary>
 internal sealed class ReportGrain(
-    DossierStore dossiers,
+    DossierQueries dossiers,
     ReportStore reports,
     IPermitMailer mails,
     ReportBuilder builder,

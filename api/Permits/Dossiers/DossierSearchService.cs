@@ -3,7 +3,7 @@ namespace Actors.Api.Permits;
 /// <summary>Authorizes, validates and audits the searches for dossiers.</summary>
 internal sealed class DossierSearchService(
     DossierSearchStore store,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     FigureStore figures,
     DossierLinkProvider linkProvider,
     WorkCalendar calendar,

@@ -1,7 +1,12 @@
 namespace Actors.Permits;
 
 /// <summary>Evaluates the alerts of all dossiers. It calls only the grains that have something to change.</summary>
-public sealed class AlertSweep(DossierStore dossiers, DossierDecisions decisions, IGrainFactory grains)
+public sealed class AlertSweep(
+    DossierStore dossiers,
+    DossierQueries dossierQueries,
+    DossierDecisions decisions,
+    IGrainFactory grains
+)
 {
     /// <summary>A dossier from a source can have many fields and messages.</summary>
     private const int PageSize = 200;
@@ -10,7 +15,9 @@ public sealed class AlertSweep(DossierStore dossiers, DossierDecisions decisions
     internal async Task<long> RunAsync(CancellationToken cancellationToken)
     {
         var calls = new FanOut(FanOut.DefaultLimit);
-        var pages = KeysetPaging.ReadAsync<string>(last => dossiers.ListKeysAsync(last, PageSize, cancellationToken));
+        var pages = KeysetPaging.ReadAsync<string>(last =>
+            dossierQueries.ListKeysAsync(last, PageSize, cancellationToken)
+        );
         await foreach (var keys in pages.WithCancellation(cancellationToken))
         {
             await calls.RunAsync(

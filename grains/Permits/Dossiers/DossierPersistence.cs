@@ -10,6 +10,7 @@ namespace Actors.Permits;
 /// <remarks>Grains that are called together share their queries.</remarks>
 public sealed class DossierPersistence(
     DossierStore dossiers,
+    DossierQueries dossierQueries,
     PermitStore permits,
     ErasureStore erasures,
     WorkCalendar calendar,
@@ -22,7 +23,7 @@ public sealed class DossierPersistence(
         BulkWriteSize.MaxConcurrentCalls
     );
     private readonly Batcher<string, FormerUse> _formerUses = new(
-        keys => ReadFormerUsesAsync(dossiers, erasures, keys),
+        keys => ReadFormerUsesAsync(dossierQueries, erasures, keys),
         BulkWriteSize.MaxConcurrentCalls
     );
     private readonly Batcher<long, bool> _lookupDeletions = new(
@@ -92,7 +93,7 @@ public sealed class DossierPersistence(
 
         // An erasure is requested before it deletes, so this order cannot miss one.
         var missing = distinct.FindAll(key => found[key] is null);
-        var uses = missing.Count == 0 ? [] : await ReadFormerUsesAsync(dossiers, erasures, missing);
+        var uses = missing.Count == 0 ? [] : await ReadFormerUsesAsync(dossierQueries, erasures, missing);
         foreach (var (key, use) in missing.Zip(uses))
         {
             if (use is not { IsErased: false, IsMerged: false, ExpiredAt: null })
@@ -173,14 +174,14 @@ public sealed class DossierPersistence(
     }
 
     private static async Task<FormerUse[]> ReadFormerUsesAsync(
-        DossierStore store,
+        DossierQueries queries,
         ErasureStore erasureStore,
         List<string> keys
     )
     {
         var erased = await erasureStore.ListRequestedAsync(DossierErasureKinds.Dossier, keys, CancellationToken.None);
-        var merged = await store.ListMergedKeysAsync(keys, CancellationToken.None);
-        var expired = await store.FindExpiryTimesAsync(keys, CancellationToken.None);
+        var merged = await queries.ListMergedKeysAsync(keys, CancellationToken.None);
+        var expired = await queries.FindExpiryTimesAsync(keys, CancellationToken.None);
         return
         [
             .. keys.Select(key => new FormerUse(

@@ -4,7 +4,7 @@ namespace Actors.Permits;
 public sealed class OverviewBuilder(
     FigureStore figures,
     FigureObserver observer,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     ReportStore reports,
     DossierSynchronizer synchronizer,
     SourceGaps gaps,

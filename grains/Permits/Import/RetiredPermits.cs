@@ -5,7 +5,7 @@ namespace Actors.Permits;
 
 /// <summary>Finds the rows that would bring back a permit after its erasure or its retention period.</summary>
 /// <remarks>It predicts for a whole file what <see cref="DossierPersistence"/> decides for each permit.</remarks>
-public sealed class RetiredPermits(PermitNumbers numbers, DossierStore dossiers, ErasureStore erasures)
+public sealed class RetiredPermits(PermitNumbers numbers, DossierQueries dossiers, ErasureStore erasures)
 {
     private const int PageSize = 1_000;
 

@@ -4,7 +4,7 @@ namespace Actors.Permits;
 
 /// <summary>Erases the copies of a dossier that an API client has deleted.</summary>
 /// <remarks>It never touches the dossier itself, because the client may have stored it again.</remarks>
-internal sealed class DeletedDossierHandler(DossierCopies copies, DossierStore dossiers) : IPersonalDataHandler
+internal sealed class DeletedDossierHandler(DossierCopies copies, DossierQueries dossiers) : IPersonalDataHandler
 {
     public string Kind => DossierErasureKinds.Deletion;
 

@@ -10,6 +10,7 @@ namespace Actors.Permits;
 internal sealed class DossierHandler(
     IGrainFactory grains,
     DossierStore dossiers,
+    DossierQueries dossierQueries,
     PermitStore permits,
     PermitReminderStore reminders,
     HistoryReader history,
@@ -37,7 +38,7 @@ internal sealed class DossierHandler(
     public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
     {
         var match = new PersonMatch(query.Text);
-        return await dossiers
+        return await dossierQueries
             .SearchAsync(match.CreateFilter(), cancellationToken)
             .Where(dossier => IsMatch(dossier, query.Text, match))
             .Take(IPersonalDataHandler.MaxResults + 1)
@@ -108,7 +109,7 @@ internal sealed class DossierHandler(
         Task.FromResult<IReadOnlyList<WithheldPart>>([new(id, grains.GetDossierGrain(id).GetGrainId())]);
 
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
-        dossiers.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
+        dossierQueries.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
 
     /// <remarks>The values that imports replaced or read match too, because they are kept.</remarks>
     private static bool IsMatch(DossierStore.Document stored, string text, PersonMatch match)
@@ -259,7 +260,10 @@ internal sealed class DossierHandler(
         }
 
         foreach (
-            var other in await dossiers.FindMissingKeysAsync(others.Select(ManualPermits.GetKey), cancellationToken)
+            var other in await dossierQueries.FindMissingKeysAsync(
+                others.Select(ManualPermits.GetKey),
+                cancellationToken
+            )
         )
         {
             await erasures.RequestAsync(Kind, other, cancellationToken, ErasureFingerprint.Compute(Kind, key));

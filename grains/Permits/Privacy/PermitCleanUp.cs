@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// <remarks>It is not one of the <see cref="PermitJobs"/>, because their schedules can be switched off.</remarks>
 internal sealed class PermitCleanUp(
     IGrainFactory grains,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     PermitStore permits,
     ReportStore reports,
     ScheduleRunStore runs,

@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>The scheduled jobs that compute and email reports. <see cref="PermitJobs"/> runs them.</summary>
 public sealed class ReportJobs(
     DossierSynchronizer synchronizer,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     ReportStore reports,
     OverviewBuilder overviews,
     ReportCorrections corrections,

@@ -1,7 +1,7 @@
 namespace Actors.Permits;
 
 /// <summary>Stores the latest revision of each monthly report, and reads the decisions that reports count.</summary>
-public sealed class ReportStore(Tables tables, DossierStore dossiers)
+public sealed class ReportStore(Tables tables, DossierQueries dossiers)
 {
     private const string Columns = "report, revision, computed_at, mailed_at, notified_at, notified_revision";
     private const string SelectSql = $"SELECT {Columns} FROM permit_report";

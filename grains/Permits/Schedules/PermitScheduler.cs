@@ -5,7 +5,7 @@ namespace Actors.Permits;
 /// <summary>Starts the permit jobs that are due, raises alerts for overdue dossiers, and records their number.</summary>
 internal sealed class PermitScheduler(
     IGrainFactory grains,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     FigureObserver observer,
     SignalBus signals,
     DateGuard dates,

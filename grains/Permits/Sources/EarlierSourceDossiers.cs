@@ -7,7 +7,7 @@ namespace Actors.Permits;
 public sealed class EarlierSourceDossiers(
     IDossierSourceProvider sources,
     DossierSourceStore store,
-    DossierStore dossiers,
+    DossierQueries dossiers,
     IGrainFactory grains
 )
 {

@@ -50,7 +50,7 @@ public sealed class SharedCluster : IAsyncLifetime
 
     private async Task DeleteDossiersAsync()
     {
-        var dossiers = _world.Cluster.Services.GetRequiredService<DossierStore>();
+        var dossiers = _world.Cluster.Services.GetRequiredService<DossierQueries>();
         await foreach (var keys in dossiers.ReadKeyPagesAsync(Cancellation))
         {
             await Task.WhenAll(keys.Select(key => _world.Cluster.Grains.GetDossierGrain(key).DeleteAsync()));

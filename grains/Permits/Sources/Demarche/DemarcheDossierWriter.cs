@@ -4,6 +4,7 @@ namespace Actors.Permits;
 internal sealed class DemarcheDossierWriter(
     DossierReader reader,
     DossierStore dossiers,
+    DossierQueries dossierQueries,
     IGrainFactory grains,
     SkippedItemTracker skipped
 )
@@ -34,7 +35,10 @@ internal sealed class DemarcheDossierWriter(
         CancellationToken cancellationToken
     )
     {
-        var missing = await dossiers.FindMissingKeysAsync(removals.Select(removal => removal.Key), cancellationToken);
+        var missing = await dossierQueries.FindMissingKeysAsync(
+            removals.Select(removal => removal.Key),
+            cancellationToken
+        );
         return await FanOut.RunAndCountAsync(
             removals.Where(removal => !missing.Contains(removal.Key)).DistinctBy(removal => removal.Key).ToList(),
             FanOut.DefaultLimit,
@@ -53,7 +57,7 @@ internal sealed class DemarcheDossierWriter(
         CancellationToken cancellationToken
     )
     {
-        var early = await dossiers.ListKeysSubmittedBeforeAsync(origin, publishedAt, cancellationToken);
+        var early = await dossierQueries.ListKeysSubmittedBeforeAsync(origin, publishedAt, cancellationToken);
         var unlisted = early.Except(listedKeys, StringComparer.Ordinal);
         return await RemoveAsync([.. unlisted.Select(key => (key, DossierRemovalKind.Deleted))], cancellationToken);
     }

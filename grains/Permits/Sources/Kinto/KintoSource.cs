@@ -10,6 +10,7 @@ internal sealed class KintoSource(
     KintoClient client,
     DossierReader reader,
     DossierStore dossiers,
+    DossierQueries dossierQueries,
     IGrainFactory grains,
     SkippedItemTracker skipped,
     TimeProvider time
@@ -80,7 +81,7 @@ internal sealed class KintoSource(
         foreach (var ids in run.DeletedRecordIds.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(
-                ids.Select(async id => await dossiers.FindKeyBySourceIdAsync(id, cancellationToken))
+                ids.Select(async id => await dossierQueries.FindKeyBySourceIdAsync(id, cancellationToken))
             );
             var filter = string.Join(',', keys.OfType<string>());
             if (filter.Length > 0)
@@ -110,7 +111,7 @@ internal sealed class KintoSource(
         foreach (var id in run.UnreadableRecordIds)
         {
             if (
-                await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is { } key
+                await dossierQueries.FindKeyBySourceIdAsync(id, cancellationToken) is { } key
                 && await dossiers.ReadAsync(key, cancellationToken) is { Record.Number: { } number }
             )
             {
@@ -208,7 +209,7 @@ internal sealed class KintoSource(
 
     private async Task<bool> ApplyDeletionsAsync(string id, SyncRun run, CancellationToken cancellationToken)
     {
-        if (await dossiers.FindKeyBySourceIdAsync(id, cancellationToken) is not { } key)
+        if (await dossierQueries.FindKeyBySourceIdAsync(id, cancellationToken) is not { } key)
         {
             return false;
         }

@@ -7,6 +7,8 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
 
     private DossierStore Dossiers => Storage.GetService<DossierStore>();
 
+    private DossierQueries Queries => Storage.GetService<DossierQueries>();
+
     private ReportStore Reports => Storage.GetService<ReportStore>();
 
     [Fact]
@@ -43,7 +45,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never)));
         Assert.Equal("1-refused 1-withdrawn", await ListExpiredAsync(new(later, never, later)));
         Assert.Equal("", await ListExpiredAsync(new(PermitSample.Noon, later, later)));
-        Assert.Equal(all.Length, await Dossiers.SearchAsync(TextFilter.None, Cancellation).CountAsync(Cancellation));
+        Assert.Equal(all.Length, await Queries.SearchAsync(TextFilter.None, Cancellation).CountAsync(Cancellation));
     }
 
     [Theory]
@@ -60,7 +62,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         }
 
         var filter = TextFilter.ForAll(text.Split(' ').Select(word => new SearchWord(word)));
-        var read = await Dossiers.SearchAsync(filter, Cancellation).ToListAsync(Cancellation);
+        var read = await Queries.SearchAsync(filter, Cancellation).ToListAsync(Cancellation);
 
         Assert.Equal(
             Storage.GetService<Tables>().IsPostgres ? "1-omar 1-zoe" : expected,
@@ -81,7 +83,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
 
         var filter = TextFilter.ForAll([new SearchWord("Martin")]);
 
-        Assert.Single(await Dossiers.SearchAsync(filter, Cancellation).ToListAsync(Cancellation));
+        Assert.Single(await Queries.SearchAsync(filter, Cancellation).ToListAsync(Cancellation));
     }
 
     [Fact]
@@ -124,11 +126,11 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         Assert.Equal(new ReportedDossier("", DossierState.Refused, IsLong: false, ""), decisions[^1]);
         Assert.Equal(s_march, await Reports.FindEarliestRemovedMonthAsync(Cancellation));
         Assert.Equal(PermitSample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
-        var expired = await Dossiers.FindExpiryTimesAsync(["1-Expired", "1-Deleted"], Cancellation);
+        var expired = await Queries.FindExpiryTimesAsync(["1-Expired", "1-Deleted"], Cancellation);
         Assert.Equal(KeyValuePair.Create("1-Expired", PermitSample.Noon), Assert.Single(expired));
-        var expiredKeys = await Dossiers.FindExpiredKeysAsync(["1-Expired", "1-Deleted"], Cancellation);
+        var expiredKeys = await Queries.FindExpiredKeysAsync(["1-Expired", "1-Deleted"], Cancellation);
         Assert.Equal("1-Expired", Assert.Single(expiredKeys));
-        var missing = await Dossiers.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
+        var missing = await Queries.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
         Assert.Equal("1-Erased", Assert.Single(missing));
     }
 
@@ -163,7 +165,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
 
     private async Task<string> ListExpiredAsync(DossierCutoffs cutoffs)
     {
-        var pages = await Dossiers.ReadExpiredPagesAsync(cutoffs, Cancellation).ToListAsync(Cancellation);
+        var pages = await Queries.ReadExpiredPagesAsync(cutoffs, Cancellation).ToListAsync(Cancellation);
         return string.Join(' ', pages.SelectMany(page => page).Select(dossier => dossier.Key));
     }
 }

@@ -118,7 +118,7 @@ public abstract class DossierSearchConformance<THarness> : StorageConformance<TH
         );
 
         Assert.Equal("2 3 4", await SearchAsync(new(ToCorrect: true)));
-        Assert.Equal(3, (await Storage.GetService<DossierStore>().SearchFaultyAsync(new(), Cancellation)).Total);
+        Assert.Equal(3, (await Storage.GetService<DossierQueries>().SearchFaultyAsync(new(), Cancellation)).Total);
     }
 
     [Theory]

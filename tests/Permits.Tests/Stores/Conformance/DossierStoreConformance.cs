@@ -5,6 +5,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 {
     private DossierStore Dossiers => Storage.GetService<DossierStore>();
 
+    private DossierQueries Queries => Storage.GetService<DossierQueries>();
+
     [Fact]
     public async Task SearchFaulty_ByDepartment_CountsOnlyDossiersWithDataErrors()
     {
@@ -22,7 +24,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             await store.WriteAsync(dossier, Cancellation);
         }
 
-        var page = await store.SearchFaultyAsync(new("paris", "id", Descending: true, Limit: 1), Cancellation);
+        var page = await Queries.SearchFaultyAsync(new("paris", "id", Descending: true, Limit: 1), Cancellation);
 
         Assert.Equal(("b", 2), (Assert.Single(page.Items).Key, page.Total));
     }
@@ -232,14 +234,14 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         Assert.Equal(
             ["early", "now", "late"],
-            await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 10, Cancellation)
+            await Queries.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 10, Cancellation)
         );
         Assert.Equal(
             ["early", "now"],
-            await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 2, Cancellation)
+            await Queries.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 2, Cancellation)
         );
         await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("early", version: 2), Cancellation);
-        Assert.Equal(["now"], await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon, 10, Cancellation));
+        Assert.Equal(["now"], await Queries.ListKeysDueForEvaluationAsync(PermitSample.Noon, 10, Cancellation));
     }
 
     [Fact]
@@ -252,8 +254,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             PermitSample.CreateMinimalDossier("3", source: "s2")
         );
 
-        Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancellation));
-        Assert.Null(await Dossiers.FindKeyBySourceIdAsync("S2", Cancellation));
+        Assert.Equal("1", await Queries.FindKeyBySourceIdAsync("s1", Cancellation));
+        Assert.Null(await Queries.FindKeyBySourceIdAsync("S2", Cancellation));
     }
 
     [Fact]
@@ -264,7 +266,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         await AddAsync([.. keys.Reverse().Select(key => PermitSample.CreateMinimalDossier(key))]);
 
         var listed = new List<string>();
-        while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancellation) is { IsEmpty: false } page)
+        while (await Queries.ListKeysAsync(listed.LastOrDefault(), 2, Cancellation) is { IsEmpty: false } page)
         {
             listed.AddRange(page);
         }
@@ -281,7 +283,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             PermitSample.CreateMinimalDossier("first", processed: -1)
         );
 
-        Assert.Equal(PermitSample.Noon.AddMinutes(-1), await Dossiers.GetEarliestDecisionTimeAsync(Cancellation));
+        Assert.Equal(PermitSample.Noon.AddMinutes(-1), await Queries.GetEarliestDecisionTimeAsync(Cancellation));
     }
 
     [Fact]
@@ -308,10 +310,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             text[..199],
             await tables.FindAsync<string>("SELECT group_label FROM permit_case", null, Cancellation)
         );
-        Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
+        Assert.Equal("a", await Queries.FindKeyBySourceIdAsync(long1, Cancellation));
         Assert.Equal(
             [text],
-            Assert.Single((await Dossiers.SearchFaultyAsync(new(Limit: 1), Cancellation)).Items).Faults
+            Assert.Single((await Queries.SearchFaultyAsync(new(Limit: 1), Cancellation)).Items).Faults
         );
     }
 
@@ -325,19 +327,19 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             PermitSample.CreateMinimalDossier("d", faults: ["Fourth."])
         );
 
-        var listed = (await Dossiers.SearchFaultyAsync(new(Limit: 2), Cancellation)).Items;
+        var listed = (await Queries.SearchFaultyAsync(new(Limit: 2), Cancellation)).Items;
 
         Assert.Equal(["a", "c"], listed.Select(faulty => faulty.Key));
         Assert.Equal((PermitSample.ParisDepartment, PermitSample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
         Assert.Equal(
             ["d"],
-            (await Dossiers.SearchFaultyAsync(new(Offset: 2), Cancellation)).Items.Select(faulty => faulty.Key)
+            (await Queries.SearchFaultyAsync(new(Offset: 2), Cancellation)).Items.Select(faulty => faulty.Key)
         );
         await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("a", version: 2), Cancellation);
         Assert.Equal(
             ["c", "d"],
-            (await Dossiers.SearchFaultyAsync(new(), Cancellation)).Items.Select(faulty => faulty.Key)
+            (await Queries.SearchFaultyAsync(new(), Cancellation)).Items.Select(faulty => faulty.Key)
         );
     }
 
@@ -359,7 +361,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 new DossierCount(PermitSample.ParisDepartment, DossierState.Received, 1),
                 new DossierCount(PermitSample.ParisDepartment, DossierState.Closed, 2),
             ],
-            await Dossiers.CountByGroupAndStateAsync(Cancellation)
+            await Queries.CountByGroupAndStateAsync(Cancellation)
         );
         await Dossiers.WriteAsync(
             PermitSample.CreateMinimalDossier(
@@ -382,7 +384,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                 new DossierCount(PermitSample.AinDepartment, DossierState.Refused, 1),
                 new DossierCount(PermitSample.ParisDepartment, DossierState.Closed, 1),
             ],
-            await Dossiers.CountByGroupAndStateAsync(Cancellation)
+            await Queries.CountByGroupAndStateAsync(Cancellation)
         );
     }
 
@@ -391,10 +393,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     {
         await AddAsync(Create("a", "33"), Create("b", "22"), Create("c", "11"), Create("d", origin: null));
 
-        Assert.Equal(2, await Dossiers.CountWithOtherOriginAsync("22", Cancellation));
-        Assert.Equal(3, await Dossiers.CountWithOtherOriginAsync("", Cancellation));
-        var first = await Dossiers.ListWithOtherOriginAsync("22", after: null, 1, Cancellation);
-        var rest = await Dossiers.ListWithOtherOriginAsync("22", "a", 10, Cancellation);
+        Assert.Equal(2, await Queries.CountWithOtherOriginAsync("22", Cancellation));
+        Assert.Equal(3, await Queries.CountWithOtherOriginAsync("", Cancellation));
+        var first = await Queries.ListWithOtherOriginAsync("22", after: null, 1, Cancellation);
+        var rest = await Queries.ListWithOtherOriginAsync("22", "a", 10, Cancellation);
         Assert.Equal(new DossierVersion("a", 1), Assert.Single(first));
         Assert.Equal(new DossierVersion("c", 1), Assert.Single(rest));
 

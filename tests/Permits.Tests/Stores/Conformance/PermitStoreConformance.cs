@@ -5,6 +5,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
 {
     private PermitStore Permits => Storage.GetService<PermitStore>();
 
+    private DossierQueries Queries => Storage.GetService<DossierQueries>();
+
     [Fact]
     public async Task List_SeveralPermitsWithOneNumber_StartsWithTheHighestDossierKey()
     {
@@ -179,7 +181,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         );
         Assert.Equal(manual.Key, Assert.Single(await register.ListImportedKeysAsync(importId, Cancellation)));
         Assert.Equal(1, await register.CountUndoableAsync(importId, Cancellation));
-        Assert.Equal(2, (await dossiers.CountByGroupAndStateAsync(Cancellation)).Sum(count => count.Count));
+        Assert.Equal(2, (await Queries.CountByGroupAndStateAsync(Cancellation)).Sum(count => count.Count));
 
         static StoredDossier Create(Dossier record) =>
             StoredDossier.From(old: null, record, PermitSample.Noon) with
@@ -310,7 +312,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             var today = day.AddDays(days);
             var now = PermitSample.Noon.AddDays(days);
             var upcoming = await register.SearchAsync(PermitFilter.Upcoming, today, new(), Cancellation);
-            var expired = dossiers.ReadExpiredPagesAsync(new(now, now, now), Cancellation).SelectMany(page => page);
+            var expired = Queries.ReadExpiredPagesAsync(new(now, now, now), Cancellation).SelectMany(page => page);
             Assert.Equal(days <= 6, (await Permits.ListNumbersAsync("7", today, Cancellation)).Any());
             Assert.Equal(days is > 0 and < 5, upcoming.Total > 0);
             Assert.Equal(days > 6, await expired.AnyAsync(Cancellation));
@@ -322,7 +324,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             new { key },
             Cancellation
         );
-        Assert.Equal(key, await dossiers.FindMergedKeyAsync("manual_2", Cancellation));
+        Assert.Equal(key, await Queries.FindMergedKeyAsync("manual_2", Cancellation));
         Assert.Equal(key, Assert.Single(await Permits.ListAsync(2, Cancellation)).Key);
         await dossiers.DeleteAsync(key, version: 1, Cancellation);
         const string ListKeys = "SELECT key FROM permit_earlier_term UNION SELECT key FROM permit_merged";
@@ -344,7 +346,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         var report = new ReportKey(ManualPermits.Group.Id, month);
         var until = PermitSample.Noon.AddDays(1);
         Assert.Single(await reports.ListDecisionsAsync(report, PermitSample.Noon, until, Cancellation));
-        Assert.Empty(await Storage.GetService<DossierStore>().CountByGroupAndStateAsync(Cancellation));
+        Assert.Empty(await Queries.CountByGroupAndStateAsync(Cancellation));
     }
 
     private async Task EnterAsync(string key, PermitEntry entry, DateTimeOffset? withdrawnAt = null)

@@ -242,7 +242,10 @@ internal static class BackupSample
         var dossiers = restored.GetRequiredService<DossierStore>();
         var full = PermitSample.CreateFullDossier("1-1");
         Assert.Equal(PermitSample.ToJson(full), PermitSample.ToJson(await dossiers.ReadAsync("1-1", Cancellation)));
-        Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancellation));
+        Assert.Equal(
+            ["1-2"],
+            await restored.GetRequiredService<DossierQueries>().ListKeysAsync("1-1", 10, Cancellation)
+        );
         Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancellation));
         Assert.Equal(
             2,

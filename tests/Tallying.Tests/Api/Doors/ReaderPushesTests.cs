@@ -8,7 +8,7 @@ public sealed class ReaderPushesTests
     public async Task Configuration_AfterAnUnexpectedError_IsLoadedAgain()
     {
         var grains = DispatchProxy.Create<IGrainFactory, BrokenGrainFactory>();
-        var pushes = new ReaderPushes(Guid.NewGuid(), supportsZones: true, grains, null!, TimeProvider.System);
+        var pushes = new ReaderPushes(Guid.NewGuid(), Protocol2Dialect.Instance, grains, null!, TimeProvider.System);
 
         await Assert.ThrowsAsync<NotSupportedException>(PushAsync);
         await Assert.ThrowsAsync<NotSupportedException>(PushAsync);
