@@ -164,5 +164,6 @@ public static partial class StorageServiceCollectionExtensions
             .AddSingleton<SkippedItemTracker>()
             .AddSingleton<JobRunStore>()
             .AddSingleton<MailStore>()
+            .AddSingleton<MailErasureStore>()
             .AddSingleton<LeaseStore>();
 }

@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
 /// <summary>Finds the emails of a personal link that are still in the mail queue.</summary>
-internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
+internal sealed class WaitingInvitations(MailStore mails, MailErasureStore mailErasures, TimeProvider time)
 {
     /// <summary>Returns the rows of the queue whose calendar sequence is lower than the given one.</summary>
     public async Task<WaitingEmails> FindAsync(Guid meetingId, StoredLink link, int beforeSequence)
@@ -32,7 +32,7 @@ internal sealed class WaitingInvitations(MailStore mails, TimeProvider time)
 
     /// <summary>Deletes emails that name an erased person at once, without waiting for their review.</summary>
     public Task EraseAsync(IReadOnlyCollection<string> ids) =>
-        mails.EraseAsync(ids, prefixes: [], time.GetUtcNow(), CancellationToken.None);
+        mailErasures.EraseAsync(ids, prefixes: [], time.GetUtcNow(), CancellationToken.None);
 }
 
 /// <summary>The rows of the mail queue that wait for one link's holder.</summary>

@@ -23,7 +23,7 @@ internal sealed class MailQueueFaults
         IEnumerable<IMailFailureRecorder> recorders,
         MailQueueFaults faults,
         TimeProvider time
-    ) : MailStore(tables, unownedKinds: [], recorders, time)
+    ) : MailStore(tables, recorders, time)
     {
         public override async ValueTask<bool> EnqueueAsync(
             PreparedMail mail,

@@ -21,7 +21,7 @@ public sealed class TestOutbox(TimeProvider time)
 
     public StaffAccountDeleter AccountDeleter => _services.GetRequiredService<StaffAccountDeleter>();
 
-    public MailStore Store => new(Tables, unownedKinds: [], _services.GetServices<IMailFailureRecorder>(), time);
+    public MailStore Store => new(Tables, _services.GetServices<IMailFailureRecorder>(), time);
 
     public MailQueue Queue => new(Store, Tables.Signals, time);
 

@@ -3,7 +3,7 @@ namespace Actors.Privacy;
 /// <summary>
 /// Deletes the emails about a record, whether or not they were sent, and the rows that name its addresses.
 /// </summary>
-internal sealed class MailCopyEraser(MailStore mails, IEnumerable<IMailHistory> histories, TimeProvider time)
+internal sealed class MailCopyEraser(MailErasureStore mails, IEnumerable<IMailHistory> histories, TimeProvider time)
     : ICopyEraser
 {
     public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)

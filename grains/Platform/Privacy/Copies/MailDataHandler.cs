@@ -5,7 +5,8 @@ namespace Actors.Privacy;
 /// An email outlives the record that caused it, for example when a person leaves a waiting list. No other handler can
 /// find it then.
 /// </remarks>
-internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory> histories) : IPersonalDataHandler
+internal sealed class MailDataHandler(MailErasureStore queue, IEnumerable<IMailHistory> histories)
+    : IPersonalDataHandler
 {
     public string Kind => "email";
 

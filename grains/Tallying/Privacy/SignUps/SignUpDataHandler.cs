@@ -12,7 +12,7 @@ internal sealed class SignUpDataHandler(
     TicketOriginStore origins,
     EventSessionStore sessions,
     ErasureStore erasures,
-    MailStore mails,
+    MailErasureStore mails,
     OutboxStore outbox,
     TimeProvider time
 ) : IPersonalDataHandler

@@ -10,6 +10,8 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
 {
     private MailStore Mails => Storage.GetService<MailStore>();
 
+    private MailErasureStore MailErasures => Storage.GetService<MailErasureStore>();
+
     private WebhookQueue Queue => Storage.GetService<WebhookQueue>();
 
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
@@ -27,8 +29,8 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         await Mails.MarkFailedAsync("b>ada@x.org", "550 ada@x.org", retryAt: null, Cancellation);
         RecordTraces[] traces = [new() { MailIds = ["a", "b>ada@x.org", "late"], MailIdPrefixes = ["meeting-1-", ""] }];
 
-        await new MailCopyEraser(Mails, [], Storage.Clock).EraseAsync(traces, Cancellation);
-        await new MailCopyEraser(Mails, [], Storage.Clock).EraseAsync(traces, Cancellation);
+        await new MailCopyEraser(MailErasures, [], Storage.Clock).EraseAsync(traces, Cancellation);
+        await new MailCopyEraser(MailErasures, [], Storage.Clock).EraseAsync(traces, Cancellation);
 
         foreach (var id in erased.Append("late>ada@x.org"))
         {
@@ -47,14 +49,14 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         await queue.EnqueueAsync(new("queued", [new("Ada@x.org", "Ada Veld")], "Offer", "secret"), Cancellation);
         await Mails.EnqueueAsync("damaged>ada@x.org", [1], Now, Cancellation);
         await Mails.EnqueueAsync("other>nada@x.org", [1], Now, Cancellation);
-        var handler = new MailDataHandler(Mails, []);
+        var handler = new MailDataHandler(MailErasures, []);
 
         var record = Assert.Single(await handler.FindAsync(new("veld"), Cancellation));
 
         Assert.Equal(record.Id, Assert.Single(await handler.FindAsync(new("ADA@x.org"), Cancellation)).Id);
         Assert.Equal(2, Assert.Single((await handler.ExportAsync(record.Id, Cancellation))!).Items.Count);
         var traces = await handler.FindTracesAsync(record.Id, Cancellation);
-        await new MailCopyEraser(Mails, [], Storage.Clock).EraseAsync([traces], Cancellation);
+        await new MailCopyEraser(MailErasures, [], Storage.Clock).EraseAsync([traces], Cancellation);
         Assert.Equal(["nada@x.org"], await handler.ListIdsAsync(Cancellation).ToListAsync(Cancellation));
     }
 
@@ -72,7 +74,7 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         await Mails.MarkSentAsync("sent>nada@x.org", Cancellation);
         RecordTraces[] traces = [new() { MailRecipients = ["Ada@X.org", "no address"] }];
 
-        await new MailCopyEraser(Mails, [], Storage.Clock).EraseAsync(traces, Cancellation);
+        await new MailCopyEraser(MailErasures, [], Storage.Clock).EraseAsync(traces, Cancellation);
 
         const string ListRows = "SELECT id FROM mail WHERE state <> 4 ORDER BY id";
         Assert.Equal(kept, await Storage.GetService<Tables>().ListAsync<string>(ListRows, null, Cancellation));
