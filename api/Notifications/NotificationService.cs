@@ -8,6 +8,7 @@ internal sealed class NotificationService(
     IGrainFactory grains,
     DeliveryReader deliveries,
     PushHistory history,
+    PushDirectory directory,
     MessageSchedule schedule,
     ScheduledMessageStore scheduled,
     SeriesReader continuations,
@@ -17,7 +18,7 @@ internal sealed class NotificationService(
     PublicOptions publicOptions,
     StaffActions actions,
     TimeProvider time,
-    TokenService apiTokens,
+    AccessExpiryService accessExpiry,
     IServiceProvider services
 )
 {
@@ -46,7 +47,7 @@ internal sealed class NotificationService(
         }
 
         await access.RecordReadAsync(PushAudit.CreateUserToken);
-        var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
+        var origin = await accessExpiry.GetOriginAsync(caller, cancellationToken);
         var expires = origin.LimitExpiry(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenResponse(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
     }
@@ -200,7 +201,7 @@ internal sealed class NotificationService(
             caller.HasScope(PushScopes.Manage) ? PushScopes.Manage : PushScopes.Send
         );
         var id = Ids.EnsureValid(group);
-        var members = await history.ListMembersAsync(id, query, cancellationToken);
+        var members = await directory.ListMembersAsync(id, query, cancellationToken);
         await access.RecordReadAsync(PushAudit.ListGroup, subject: PushAuditSubjects.Group(id));
         return members;
     }

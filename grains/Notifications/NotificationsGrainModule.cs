@@ -69,6 +69,7 @@ public sealed class NotificationsGrainModule : IGrainModule
             .AddSingleton<EveryoneInbox>()
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()
+            .AddSingleton<PushDirectory>()
             .AddSingleton<NotificationTotals>()
             .AddSingleton<DeliveryQueueStore>()
             .AddSingleton<DeviceDeliveryStore>()

@@ -9,7 +9,7 @@ internal sealed class BbbServerService(
     BbbServerChecker check,
     RecordingDeletionQueue recordingDeletions,
     MeetingOptions settings,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions
 )
 {
@@ -66,7 +66,7 @@ internal sealed class BbbServerService(
     public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
         actions.RunAsync(caller, MeetingAudit.AddServer, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
-            await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             var server = ValidateAndMerge(body, new RuntimeBbbServer(name, Pool: null, new()));
             if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxRuntimeServers)
             {
@@ -88,7 +88,7 @@ internal sealed class BbbServerService(
             // This also covers a new URL, which needs a secret.
             if (body.Secret is not null)
             {
-                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+                await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             }
 
             var server = ValidateAndMerge(body, await GetRuntimeServerAsync(name, cancellationToken));

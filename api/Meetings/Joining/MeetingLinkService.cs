@@ -5,7 +5,7 @@ internal sealed class MeetingLinkService(
     IGrainFactory grains,
     OrganisationProvider organisations,
     StaffAccountStore accounts,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions,
     MeetingService meetings
 )
@@ -55,7 +55,7 @@ internal sealed class MeetingLinkService(
     ) => ChangeAsync(caller, MeetingAudit.SendInvitation, reference, id, async meeting =>
         {
             // The address can come from a forged Host header, and later emails about the link would keep it.
-            var origin = await tokens.GetOriginAsync(caller, MeetingScopes.Write, CancellationToken.None);
+            var origin = await accessExpiry.GetOriginAsync(caller, MeetingScopes.Write, CancellationToken.None);
             return await meeting.SendInvitationAsync(id, origin.NotAfter is null ? caller.BaseUrl : null);
         });
 

@@ -4,6 +4,7 @@ namespace Actors.Api.Notifications;
 internal sealed class PushHistoryService(
     IGrainFactory grains,
     PushHistory history,
+    PushDirectory directory,
     TotalReader totals,
     SeriesReader seriesReader,
     StaffActions actions,
@@ -76,7 +77,7 @@ internal sealed class PushHistoryService(
         Caller caller,
         ListQuery query,
         CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, PushAudit.ListUsers, () => history.ListUsersAsync(query, cancellationToken));
+    ) => ReadPersonalAsync(caller, PushAudit.ListUsers, () => directory.ListUsersAsync(query, cancellationToken));
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
@@ -89,7 +90,7 @@ internal sealed class PushHistoryService(
             [.. (await grain.GetDevicesAsync()).Select(DeviceResponse.Create)],
             (await grain.GetExpiredDevicesAsync()).Length,
             NotificationPreferencesResponse.Create(await grain.GetPreferencesAsync()),
-            await history.ListUserGroupsAsync(id, cancellationToken),
+            await directory.ListUserGroupsAsync(id, cancellationToken),
             await history.ListScheduledMessagesAsync(id, time.GetUtcNow(), cancellationToken)
         );
     }
@@ -111,13 +112,13 @@ internal sealed class PushHistoryService(
     )
     {
         actions.Authorize(caller, PushScopes.Manage);
-        return history.ListGroupsAsync(query, cancellationToken);
+        return directory.ListGroupsAsync(query, cancellationToken);
     }
 
     public ValueTask<int> CountGroupDevicesAsync(Caller caller, string group, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PushScopes.Manage);
-        return history.CountGroupDevicesAsync(Ids.EnsureValid(group), cancellationToken);
+        return directory.CountGroupDevicesAsync(Ids.EnsureValid(group), cancellationToken);
     }
 
     private async Task<T> ReadPersonalAsync<T>(Caller caller, AuditAction action, Func<Task<T>> read)

@@ -7,7 +7,7 @@ internal sealed class DossierSourceService(
     EarlierSourceDossiers earlierDossiers,
     DossierReader reader,
     IGrainFactory grains,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions,
     IOptions<PermitOptions> options
 )
@@ -45,7 +45,7 @@ internal sealed class DossierSourceService(
     public Task<DossierSourceInfo> SaveDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
         actions.RunAsync(caller, PermitAudit.SaveDossierSource, Scopes.Admin, request.ToString(), async () =>
         {
-            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+            await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
             DossierSourceRules.EnsureWithinLimits(request.Mapping);
 
             // With Kinto, the stored connection is not shown. Keep it for the day when DS_API is removed.

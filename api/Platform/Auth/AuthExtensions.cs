@@ -17,6 +17,7 @@ public static class AuthExtensions
         services.AddSingleton<CampaignLimitValidator>();
         services.AddSingleton<RoleAssignmentValidator>();
         services.AddSingleton<TokenService>();
+        services.AddSingleton<AccessExpiryService>();
         services.AddSingleton<SignedUrlVerifier>();
         services.AddSingleton<InitialAdminToken>();
         services.AddSingleton<SessionAccess>();

@@ -8,7 +8,7 @@ internal sealed class BackupActions(
     ConnectionStringsOptions connections,
     StatusStore status,
     SessionStore sessions,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions,
     TimeProvider time
 )
@@ -76,7 +76,7 @@ internal sealed class BackupActions(
     {
         var backup = await actions.RunAsync(caller, PlatformAudit.DownloadBackup, Scopes.Admin, about: "", async () =>
         {
-            await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             var found = await FindAsync(name, cancellationToken);
             if (AsksForPassphrase)
             {

@@ -9,7 +9,7 @@ internal sealed class MailServerService(
     MailOptions configured,
     MailThrottle throttle,
     DirectMailer mailer,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions
 )
 {
@@ -57,7 +57,7 @@ internal sealed class MailServerService(
             ColumnText.Truncate(request.Host ?? ""),
             async () =>
             {
-                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
                 if (request.MaxPerHour is < 1 or > MailOptions.HighestRate)
                 {
                     throw ProblemException.ForField(
@@ -95,7 +95,7 @@ internal sealed class MailServerService(
     public Task<MailServerInfo> RemoveMailServerAsync(Caller caller) =>
         actions.RunAsync(caller, PlatformAudit.RemoveMailServer, Scopes.Admin, "", async () =>
         {
-            await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+            await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
             return await ReplaceAsync(caller, server: null);
         });
 
@@ -129,7 +129,7 @@ internal sealed class MailServerService(
             ColumnText.Truncate(server.Host ?? ""),
             async () =>
             {
-                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
                 var options = mailServer.Combine(await ParseAsync(server, prefix: "server."));
                 if (!IsAddress(to))
                 {

@@ -9,7 +9,7 @@ internal sealed class OrganisationService(
     OrganisationProvider organisation,
     IEnumerable<ProductModule> modules,
     IEnumerable<ConsoleModule> consoleModules,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions
 )
 {
@@ -38,7 +38,7 @@ internal sealed class OrganisationService(
             var changesSites = !keepsSites && details.EmbeddingSites != current.EmbeddingSites;
             if (changesSites || !HasSameAddresses(details, current))
             {
-                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
             }
 
             // A client that does not know these fields must not shift every time, or break the embedded forms.

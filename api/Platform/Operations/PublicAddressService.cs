@@ -6,7 +6,7 @@ internal sealed class PublicAddressService(
     OrganisationStore store,
     OrganisationProvider organisation,
     LocalNetwork network,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions
 )
 {
@@ -63,7 +63,7 @@ internal sealed class PublicAddressService(
 
     private async Task<PublicAddressInfo> ReplaceAsync(Caller caller, string? address)
     {
-        await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+        await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
         if (organisation.ConfiguredPublicUrl is not null)
         {
             throw new ProblemException(

@@ -13,7 +13,7 @@ internal sealed class WebhookService(
     IGrainFactory grains,
     WebhookOptions options,
     CampaignLimitValidator limits,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions,
     TimeProvider time
 )
@@ -58,7 +58,7 @@ internal sealed class WebhookService(
     {
         actions.Authorize(caller, Scopes.Admin);
         var all = await hooks.ListAsync(cancellationToken);
-        var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
+        var isTemporary = await accessExpiry.IsTemporaryAsync(caller, cancellationToken);
         var page = all.Select(hook => isTemporary ? WithoutPath(hook) : hook)
             .Page(query, hook => $"{hook.Name} {hook.Url} {hook.Events}", ("name", hook => hook.Name));
         return new(
@@ -71,7 +71,7 @@ internal sealed class WebhookService(
     {
         actions.Authorize(caller, Scopes.Admin);
         var hook = await GetWebhookAsync(id, cancellationToken);
-        var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
+        var isTemporary = await accessExpiry.IsTemporaryAsync(caller, cancellationToken);
         return await LoadWebhookInfoAsync(isTemporary ? WithoutPath(hook) : hook, cancellationToken);
     }
 
@@ -96,7 +96,7 @@ internal sealed class WebhookService(
             GetHost(body),
             async () =>
             {
-                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+                await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
                 var blank = new Webhook(
                     Id: RandomNumberGenerator.GetHexString(12, lowercase: true),
                     Name: "",
@@ -336,7 +336,7 @@ internal sealed class WebhookService(
         {
             if (needsPermanentAccess)
             {
-                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+                await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             }
 
             var hook = await GetWebhookAsync(id, cancellationToken);

@@ -6,6 +6,7 @@ namespace Actors.Api.Printing;
 internal sealed class PrintingSample(
     IGrainFactory grains,
     TokenService tokens,
+    AccessExpiryService accessExpiry,
     MemberDirectory members,
     MemberRemover remover
 ) : IModuleSample
@@ -22,7 +23,7 @@ internal sealed class PrintingSample(
     public async Task AddAsync(Caller caller, SampleSet samples)
     {
         var name = samples.GetLanguage().L("Sample terminal (no paper)");
-        var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
+        var origin = await accessExpiry.GetOriginAsync(caller, CancellationToken.None);
         await tokens.EnsureAsync(
             GetTerminal(samples),
             GetToken(samples),

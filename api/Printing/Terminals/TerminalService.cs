@@ -4,6 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed class TerminalService(
     IGrainFactory grains,
     TokenService tokens,
+    AccessExpiryService accessExpiry,
     TerminalNames names,
     PinLimiter pins,
     PrintLedger ledger,
@@ -38,7 +39,7 @@ internal sealed class TerminalService(
             async () =>
             {
                 ValidateTerminalName(name);
-                var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, cancellationToken);
+                var origin = await accessExpiry.GetOriginAsync(caller, PrintScopes.TerminalService, cancellationToken);
                 origin = origin with { Notice = AddedNotice };
                 return await tokens.CreateAsync(name, [PrintScopes.QrTaskGet], origin, cancellationToken);
             },
@@ -51,7 +52,7 @@ internal sealed class TerminalService(
         {
             ValidateTerminalName(name);
             code = string.Concat(TypedCode.Normalize(code).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-            var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, CancellationToken.None);
+            var origin = await accessExpiry.GetOriginAsync(caller, PrintScopes.TerminalService, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
                 !PairingEndpoints.IsWellFormedCode(code)

@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>Queries the messages of all senders, their recipients and the user groups, for staff.</summary>
+/// <summary>Queries the messages of all senders and their recipients, for staff.</summary>
 /// <remarks>
 /// Staff must not see a URL that can be personal, such as a meeting link. They must not see the message ID either,
 /// because it can be used to look up the URL. Results identify a message by a hash of its ID, called its
@@ -13,7 +13,6 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         m.purged, m.topic_name, m.withdrawn, m.series, m.started, m.expired, m.awaits_extension, m.author_id,
         coalesce((SELECT a.name FROM staff_account a WHERE a.id = m.author_id), m.author_name) AS author
         """;
-    private const string MemberColumns = "group_id, user_id, added";
 
     public static string GetMessageReference(string message) => TextHash.ToHex(message, bytes: 12);
 
@@ -138,71 +137,6 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         return [.. rows.Select(row => reports[row.Id].Message)];
     }
 
-    /// <summary>Lists the users who have at least one device.</summary>
-    public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) =>
-        tables.PageAsync(
-            CreateCountQuery("push_subscriber", "user_id"),
-            query,
-            parameters: null,
-            (CountRow row) => new ListedUser(row.Id, row.Amount),
-            cancellationToken
-        );
-
-    public Task<ListPage<ListedGroup>> ListGroupsAsync(ListQuery query, CancellationToken cancellationToken) =>
-        tables.PageAsync(
-            CreateCountQuery("push_group_member", "group_id"),
-            query,
-            parameters: null,
-            (CountRow row) => new ListedGroup(row.Id, row.Amount),
-            cancellationToken
-        );
-
-    public Task<ListPage<GroupMembership>> ListMembersAsync(
-        string group,
-        ListQuery query,
-        CancellationToken cancellationToken
-    )
-    {
-        var list = new ListSql(MemberColumns, "push_group_member", "user_id")
-        {
-            Where = "group_id = @group",
-            TextSearchSql = "user_id",
-            Sorts = { ["user"] = "user_id", ["added"] = "added" },
-        };
-        return tables.PageAsync(list, query, new { group }, (MemberRow row) => row.ToMembership(), cancellationToken);
-    }
-
-    public ValueTask<int> CountGroupDevicesAsync(string group, CancellationToken cancellationToken) =>
-        tables.FindAsync<int>(
-            """
-            SELECT count(*) FROM push_group_member g JOIN push_subscriber s ON s.user_id = g.user_id
-            WHERE g.group_id = @group
-            """,
-            new { group },
-            cancellationToken
-        );
-
-    public ValueTask<ImmutableArray<GroupMembership>> ListUserGroupsAsync(
-        string user,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            $"SELECT {MemberColumns} FROM push_group_member WHERE user_id = @user ORDER BY group_id LIMIT 100",
-            new { user },
-            (MemberRow row) => row.ToMembership(),
-            cancellationToken
-        );
-
-    private static ListSql CreateCountQuery(string table, string column) =>
-        new(
-            "id, amount",
-            $"(SELECT {column} AS id, count(*) AS amount FROM {table} GROUP BY {column}) AS counted",
-            "id"
-        )
-        {
-            TextSearchSql = "id",
-        };
-
     private static ListSql CreateRecipientOutcomeQuery(string order) =>
         new(
             $"{MessageColumns}, n.id AS notification, n.user_id AS recipient, n.marked_at, n.devices",
@@ -294,13 +228,6 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             row => row.ToReport([.. byMessage[row.Id]], time.GetUtcNow()),
             StringComparer.Ordinal
         );
-    }
-
-    private sealed record CountRow(string Id, long Amount);
-
-    private sealed record MemberRow(string GroupId, string UserId, DateTimeOffset Added)
-    {
-        public GroupMembership ToMembership() => new(GroupId, UserId, Added);
     }
 
     private record MessageRow

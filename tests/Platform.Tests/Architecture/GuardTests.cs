@@ -30,6 +30,10 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "WalkInService.IssueAsync",
             "WalkInService.RenewOnReaderAsync",
             // These concern the caller's own account or credential.
+            "AccessExpiryService.EnsurePermanentAsync",
+            "AccessExpiryService.GetOriginAsync",
+            "AccessExpiryService.HasPermanentScopeAsync",
+            "AccessExpiryService.IsTemporaryAsync",
             "BackupActions.HasJustSignedInAsync",
             "OwnAccountService.FindAsync",
             "OwnAccountService.ListPasskeysAsync",
@@ -41,10 +45,6 @@ public sealed class GuardTests(CallGraph graph, TallyApi api) : IClassFixture<Ca
             "SessionService.HasTimedOutAsync",
             "SessionService.ListOwnAsync",
             "SessionService.SignInAsync",
-            "TokenService.EnsurePermanentAsync",
-            "TokenService.GetOriginAsync",
-            "TokenService.HasPermanentScopeAsync",
-            "TokenService.IsTemporaryAsync",
             // All staff may call these. They reveal nothing personal, or filter by the caller's scopes.
             "CampaignService.ExistsAsync",
             "DataLossService.FindUnconfirmedAsync",

@@ -21,6 +21,7 @@ public sealed class OpenConnectionsTests
                 store,
                 accounts: null!,
                 uses: null!,
+                expiry: null!,
                 actions: null!,
                 access: null!,
                 limits: null!,

@@ -86,5 +86,15 @@ public sealed class TokenServiceTests
     }
 
     private TokenService CreateService() =>
-        new(_store, accounts: null!, uses: null!, actions: null!, access: null!, limits: null!, notices: null!, _time);
+        new(
+            _store,
+            accounts: null!,
+            uses: null!,
+            expiry: null!,
+            actions: null!,
+            access: null!,
+            limits: null!,
+            notices: null!,
+            _time
+        );
 }

@@ -10,7 +10,7 @@ internal sealed class TeamService(
     CredentialNotices notices,
     AccountOptions options,
     RoleAssignmentValidator validator,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     ErasureStore erasures,
     IEnumerable<IDepartureContributor> departures,
     StaffActions actions,
@@ -81,7 +81,7 @@ internal sealed class TeamService(
             if (account.PasswordHash is not null)
             {
                 // The current roles are no limit: the caller could remove them, and another administrator restore them.
-                await tokens.EnsurePermanentAsync(caller, cancellationToken);
+                await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             }
 
             await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
@@ -190,7 +190,7 @@ internal sealed class TeamService(
     )
     {
         // Check all first, because a refused request must change nothing.
-        var allowLastAdmin = !options.Enabled && !await tokens.IsTemporaryAsync(caller, cancellationToken);
+        var allowLastAdmin = !options.Enabled && !await accessExpiry.IsTemporaryAsync(caller, cancellationToken);
         if (!allowLastAdmin && await accounts.AreLastAdminsAsync(ids, cancellationToken))
         {
             throw new ProblemException(AccountProblems.LastAdministrator);
@@ -234,7 +234,8 @@ internal sealed class TeamService(
         var account = await GetAccountAsync(id, cancellationToken);
 
         // A temporary administrator could not reactivate the account.
-        var allowLastAdmin = (force || !options.Enabled) && !await tokens.IsTemporaryAsync(caller, cancellationToken);
+        var allowLastAdmin =
+            (force || !options.Enabled) && !await accessExpiry.IsTemporaryAsync(caller, cancellationToken);
         if (!await accounts.TryDeactivateAsync(account.Id, allowLastAdmin, cancellationToken))
         {
             throw new ProblemException(AccountProblems.LastAdministrator);
@@ -266,7 +267,7 @@ internal sealed class TeamService(
         CancellationToken cancellationToken
     )
     {
-        var origin = await tokens.GetOriginAsync(caller, cancellationToken);
+        var origin = await accessExpiry.GetOriginAsync(caller, cancellationToken);
         if (origin.NotAfter is { } notAfter && roles.Any(role => role.ExpiresAt is null || role.ExpiresAt > notAfter))
         {
             throw new ProblemException(

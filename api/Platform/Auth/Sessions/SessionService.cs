@@ -9,7 +9,7 @@ namespace Actors.Api.Auth;
 public sealed partial class SessionService(
     SessionStore store,
     StaffAccountStore accounts,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions,
     AuditTrail audit,
     PublicUrlProvider address,
@@ -134,7 +134,7 @@ public sealed partial class SessionService(
     /// <summary>Opens a session for a token or a user of the identity provider. Its scopes never change.</summary>
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
-        var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
+        var origin = await accessExpiry.GetOriginAsync(caller, http.RequestAborted);
         var session = CreateSession(http, caller);
         await OpenAsync(http, caller, session with { ExpiresAt = origin.LimitExpiry(session.ExpiresAt) }, login);
     }

@@ -13,7 +13,7 @@ internal sealed class LocalAuthorityService(
     MachineNamesSource names,
     IServer server,
     IEnumerable<IUnsyncedScanners> scanners,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     StaffActions actions
 )
 {
@@ -63,7 +63,7 @@ internal sealed class LocalAuthorityService(
 
         return actions.RunAsync(caller, PlatformAudit.ReplaceAuthority, Scopes.Admin, about, async () =>
         {
-            await tokens.EnsurePermanentAsync(caller, cancellationToken);
+            await accessExpiry.EnsurePermanentAsync(caller, cancellationToken);
             var unsynced = await ListUnsyncedAsync(caller, cancellationToken);
             if (unsynced.Except(accepted).Any())
             {

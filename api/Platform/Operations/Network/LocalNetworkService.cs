@@ -1,7 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>Lets administrators open Actors to the local network, and close it again.</summary>
-internal sealed class LocalNetworkService(LocalNetwork network, TokenService tokens, StaffActions actions)
+internal sealed class LocalNetworkService(LocalNetwork network, AccessExpiryService accessExpiry, StaffActions actions)
 {
     /// <summary>The choice outlives the caller's access, so only a permanent administrator may make it.</summary>
     /// <param name="address">
@@ -15,7 +15,7 @@ internal sealed class LocalNetworkService(LocalNetwork network, TokenService tok
             "",
             async () =>
             {
-                await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+                await accessExpiry.EnsurePermanentAsync(caller, CancellationToken.None);
                 return await network.OpenAsync(address);
             },
             choice => $"{choice.Address}:{choice.Port} ({choice.Subnet})"

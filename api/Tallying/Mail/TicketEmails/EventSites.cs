@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying.Mail;
 /// </remarks>
 internal sealed class EventSites(
     OrganisationProvider organisations,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     TicketMailStore mails,
     SignUpPageStore signUpPages
 )
@@ -27,7 +27,7 @@ internal sealed class EventSites(
     {
         if (
             organisations.Current.PublicUrl is not null
-            || await tokens.HasPermanentScopeAsync(caller, scope, slug, CancellationToken.None)
+            || await accessExpiry.HasPermanentScopeAsync(caller, scope, slug, CancellationToken.None)
         )
         {
             return caller.BaseUrl;

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class ShopSetupService(
     IGrainFactory grains,
     EntryRulesLookup rules,
-    TokenService tokens,
+    AccessExpiryService accessExpiry,
     CampaignActions actions
 )
 {
@@ -71,7 +71,7 @@ internal sealed class ShopSetupService(
     /// <summary>A connection would keep creating tickets after the caller's access has expired.</summary>
     private async Task<bool> ConnectAsync(CampaignAccess access, Func<IShopGrain, Task<ShopFailure?>> connect)
     {
-        await tokens.EnsurePermanentAsync(access.Caller, TallyScopes.Admin, access.Slug, CancellationToken.None);
+        await accessExpiry.EnsurePermanentAsync(access.Caller, TallyScopes.Admin, access.Slug, CancellationToken.None);
         await access.RequireAsync(Needs.Exists | Needs.Editable);
         return await ChangeAsync(access.Slug, connect);
     }

@@ -288,7 +288,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
     {
         await SubscribeAsync("1", "crews");
 
-        Assert.Equal(0, await Storage.GetService<PushHistory>().CountGroupDevicesAsync("crews", Cancellation));
+        Assert.Equal(0, await Storage.GetService<PushDirectory>().CountGroupDevicesAsync("crews", Cancellation));
     }
 
     private async Task<string> SubscribeAsync(string name, string topic)

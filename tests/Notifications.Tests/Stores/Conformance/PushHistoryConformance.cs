@@ -58,7 +58,9 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             Cancellation
         );
         await Storage.GetService<DeviceDeliveryStore>().MarkShownAsync("ada", "m", "Shown", Sample.Noon, Cancellation);
-        await Storage.GetService<EndpointOwnerStore>().SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
+        await Storage
+            .GetService<EndpointOwnerStore>()
+            .SetEndpointOwnerAsync("ada", "Sent", "https://push.example.org/1", Cancellation);
 
         var message = Assert.Single(
             (await history.ListMessagesAsync(new("ecole PARENTS", "summary"), Cancellation)).Items
@@ -87,14 +89,15 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
             message,
             Assert.Single(await history.ListScheduledMessagesAsync("lin", Sample.Noon.AddHours(-1), Cancellation))
         );
-        Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancellation)).Items);
+        var directory = Storage.GetService<PushDirectory>();
+        Assert.Equal([new ListedUser("ada", 1)], (await directory.ListUsersAsync(new("AD"), Cancellation)).Items);
         Assert.Equal(
             [new ListedGroup("parents", 2)],
-            (await history.ListGroupsAsync(new(Limit: 1), Cancellation)).Items
+            (await directory.ListGroupsAsync(new(Limit: 1), Cancellation)).Items
         );
         Assert.Equal(
-            [Assert.Single(await history.ListUserGroupsAsync("lin", Cancellation))],
-            (await history.ListMembersAsync("parents", new("li", "added"), Cancellation)).Items
+            [Assert.Single(await directory.ListUserGroupsAsync("lin", Cancellation))],
+            (await directory.ListMembersAsync("parents", new("li", "added"), Cancellation)).Items
         );
     }
 
