@@ -28,7 +28,7 @@ public sealed class ClusterConsoleTests
         desk.Page.WebSocket += (_, socket) =>
             sockets += socket.Url.Contains("/_blazor", StringComparison.Ordinal) ? 1 : 0;
         await desk.Page.GotoAsync("/console");
-        await Expect(desk.Page.Locator("#menu li a")).ToHaveCountAsync(13);
+        await Expect(desk.Page.Locator("#menu li a")).ToHaveCountAsync(14);
         Assert.Equal(1, sockets);
 
         foreach (var entry in await desk.Page.Locator("#menu li a").AllAsync())

@@ -26,6 +26,7 @@ public sealed class LocalAuthorityTests
         var cellar = await campaign.AddReaderAsync("Cellar", Cancellation);
         var (ticket, _) = await campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
         await campaign.ScanAsync(cellar, ticket, Cancellation, unsent: 2);
+        await Eventually.TrueAsync(async () => await campaign.CountUnsentScansAsync(Cancellation) == 2);
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/status");
         await Expect(desk.MainContent).ToContainTextAsync("has more rights than it needs");
         await desk.Page.AssertAccessibleAndResponsiveAsync("authority-broad");

@@ -204,6 +204,13 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         return [.. page.GetProperty("items").EnumerateArray()];
     }
 
+    /// <summary>Returns how many scans the readers are known to have queued. It lags by up to three seconds.</summary>
+    public async Task<int> CountUnsentScansAsync(CancellationToken cancellationToken)
+    {
+        var page = await _client.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign}/readers", cancellationToken);
+        return page!["items"]!.AsArray().Sum(reader => (int?)reader!["unsent"] ?? 0);
+    }
+
     /// <summary>Sets the campaign's capacity.</summary>
     public Task SetCapacityAsync(int capacity, CancellationToken cancellationToken) =>
         SaveCampaignAsync(new { name = "Concert", capacity }, cancellationToken);
