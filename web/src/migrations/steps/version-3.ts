@@ -45,9 +45,8 @@ function countInside({ type, answer }: StoredEvent): number {
 /** Other doors were named by their secret UUIDs. Under those, their later undos would not match their scans. */
 async function replaceSecretsWithPublicIds(tx: UpgradeTransaction): Promise<void> {
   const secrets = new Set((await tx.objectStore('readers').getAllKeys()) as string[]);
-  for await (const { key } of tx.objectStore('pointage').index('reader').iterate(null, 'nextunique')) {
-    secrets.add(key as string);
-  }
+  // Reads all events, because WebKit fails to open a cursor on the index here, even in a new database.
+  await rewrite(tx, 'pointage', ({ reader }: StoredEvent) => void secrets.add(reader));
   const hashing = [...secrets].map(async (secret) => [secret, await computePublicId(secret)] as const);
   const publicIds = new Map(await keepActive(tx, Promise.all(hashing)));
 
