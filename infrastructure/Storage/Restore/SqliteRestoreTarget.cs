@@ -6,8 +6,8 @@ namespace Actors.Storage;
 /// <summary>Replaces the SQLite files of a data folder with an unpacked backup, under the folder's lock.</summary>
 /// <remarks>
 /// The two files cannot be replaced in one atomic step, so a marker file prevents Actors from starting until both are
-/// in place. The marker holds the erasures and the extract the withdrawals, because a second attempt would no longer
-/// find the replaced database.
+/// in place. A second attempt cannot read the replaced database, so its erasures are saved in the marker file, and its
+/// withdrawals in an extract of it.
 /// </remarks>
 internal sealed class SqliteRestoreTarget(BackupSource target, BackupWorkFolder work) : IDisposable
 {
@@ -97,7 +97,7 @@ internal sealed class SqliteRestoreTarget(BackupSource target, BackupWorkFolder 
         await FolderFiles.MoveAsync(work.FullPath, DataPath, [ReplacedExtract.FileName]);
         if (erasures.HasForeignErasures)
         {
-            // A later restore could no longer tell whose entries they are. Actors writes a new list.
+            // Set the list aside, because a later restore would take its foreign erasures for this installation's.
             await FolderFiles.MoveAsync(DataPath, replacedFolder, [ErasureFile.DefaultName]);
         }
 
