@@ -1,6 +1,7 @@
 namespace Actors.Jobs;
 
-/// <summary>What is wrong with a job. The numbers are stored: never renumber them.</summary>
+/// <summary>What is wrong with a job.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum JobProblemKind
 {
     /// <summary>Several consecutive runs have failed.</summary>

@@ -1,6 +1,7 @@
 namespace Actors.Operations;
 
-/// <summary>The role of a process. The numbers are stored: never renumber them.</summary>
+/// <summary>The role of a process.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum ProcessRole
 {
     /// <summary>The API and the silo run in one process.</summary>

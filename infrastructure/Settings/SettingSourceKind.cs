@@ -1,6 +1,7 @@
 namespace Actors.Settings;
 
-/// <summary>The kinds of configuration source. The numbers are stored: never renumber them.</summary>
+/// <summary>The kinds of configuration source.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum SettingSourceKind
 {
     /// <summary>Any other source, such as a default that the program sets in memory.</summary>

@@ -1,6 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>The state of a delivery to one device. The values are persisted: do not renumber.</summary>
+/// <summary>The state of a delivery to one device.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.notifications.delivery-state")]
 public enum DeliveryState
 {

@@ -1,6 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>The urgency of a message (RFC 8030, section 5.3). The values are persisted: do not renumber.</summary>
+/// <summary>The urgency of a message (RFC 8030, section 5.3).</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.notifications.urgency")]
 public enum Urgency
 {

@@ -1,9 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>
-/// Whether a notification is unread, read or dismissed. The state only moves forward in that order. The values are
-/// persisted: do not renumber.
-/// </summary>
+/// <summary>Whether a notification is unread, read or dismissed. The state only moves forward in that order.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.notifications.mark")]
 public enum NotificationMark
 {

@@ -1,6 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>Why an alert was closed. The numbers are stored: never renumber them.</summary>
+/// <summary>Why an alert was closed.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.permits.alert-close-reason")]
 public enum AlertCloseReason
 {

@@ -1,9 +1,9 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// The reason why a dossier needs attention. The numbers come from work-in-france, the system that Actors
-/// replaces. They are stored: never renumber them.
+/// The reason why a dossier needs attention. The numbers come from work-in-france, the system that Actors replaces.
 /// </summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.permits.alert-code")]
 public enum AlertCode
 {

@@ -1,8 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>
-/// The status of the email that informs the applicant of an alert. The numbers are stored: never renumber them.
-/// </summary>
+/// <summary>The status of the email that informs the applicant of an alert.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.permits.alert-mail")]
 public enum AlertMail
 {

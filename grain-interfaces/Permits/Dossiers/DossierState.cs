@@ -1,6 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>The processing state of a dossier. The numbers are stored: never renumber them.</summary>
+/// <summary>The processing state of a dossier.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.permits.state")]
 public enum DossierState
 {

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>How often a certificate may enter a zone. The values are stored, so do not renumber them.</summary>
+/// <summary>How often a certificate may enter a zone.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.tallying.entry-policy")]
 public enum EntryPolicy
 {

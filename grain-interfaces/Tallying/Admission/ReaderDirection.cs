@@ -1,8 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>
-/// Specifies whether a reader records entries, exits or both. The values are stored, so do not renumber them.
-/// </summary>
+/// <summary>Specifies whether a reader records entries, exits or both.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.tallying.reader-direction")]
 public enum ReaderDirection
 {

@@ -1,10 +1,8 @@
 namespace Actors.Tallying;
 
-/// <summary>
-/// What a visitor was told at the door. An answer is a fact: it never changes after it is stored. The values are
-/// stored, so do not renumber them.
-/// </summary>
+/// <summary>What a visitor was told at the door. An answer is a fact: it never changes after it is stored.</summary>
 /// <remarks>
+/// The values are stored, so do not renumber them.
 /// The refusals from <see cref="Revoked"/> to <see cref="Full"/> are listed in order of precedence. A supervisor can
 /// override only those.
 /// </remarks>

@@ -2,9 +2,9 @@ namespace Actors.Tallying;
 
 /// <summary>
 /// What an event changed when it was received. The <see cref="ScanAnswer"/> cannot tell that: an offline door answers
-/// without knowing the other doors' scans, and an undo has no answer. An effect never changes after it is stored. The
-/// values are stored, so do not renumber them.
+/// without knowing the other doors' scans, and an undo has no answer. An effect never changes after it is stored.
 /// </summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.tallying.scan-effect")]
 public enum ScanEffect
 {

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>What has blocked a ticket. The values are stored, so do not renumber them.</summary>
+/// <summary>What has blocked a ticket.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum BlockOrigin
 {
     /// <summary>The ticket is not blocked, or the origin of its block was not recorded.</summary>

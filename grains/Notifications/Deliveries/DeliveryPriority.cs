@@ -1,6 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>The priority of a delivery. Lower values go first. The values are persisted: do not renumber.</summary>
+/// <summary>The priority of a delivery. Lower values go first.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum DeliveryPriority
 {
     /// <summary>For a message to a single user.</summary>

@@ -1,6 +1,7 @@
 namespace Actors.Notifications;
 
-/// <summary>The outcome of a notification on one device. The values are persisted: do not renumber.</summary>
+/// <summary>The outcome of a notification on one device.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum PushFate
 {
     /// <summary>The outcome cannot be determined, because the delivery records are too old.</summary>

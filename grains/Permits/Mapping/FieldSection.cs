@@ -1,6 +1,7 @@
 namespace Actors.Permits;
 
-/// <summary>The part of a dossier that holds a field. The numbers are stored: never renumber them.</summary>
+/// <summary>The part of a dossier that holds a field.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum FieldSection
 {
     /// <summary>The form that the applicant fills in (<c>champs</c>).</summary>

@@ -1,6 +1,7 @@
 namespace Actors.Webhooks;
 
-/// <summary>The state of a webhook delivery. The values are stored, so do not renumber them.</summary>
+/// <summary>The state of a webhook delivery.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum WebhookDeliveryState
 {
     Waiting = 0,

@@ -1,6 +1,7 @@
 namespace Actors.Mail;
 
-/// <summary>The state of a queued email. The values are persisted: do not renumber.</summary>
+/// <summary>The state of a queued email.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum MailState
 {
     Queued = 1,

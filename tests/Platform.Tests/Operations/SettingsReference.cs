@@ -65,13 +65,17 @@ internal sealed class SettingsReference
     {
         var property = setting.Property;
         var value = property.GetValue(Activator.CreateInstance(property.ReflectedType!));
-        var description = ReadSummary(property);
+        var defaultValue = FormatDefault(value);
+
+        // The summary's last sentence stays only if it says more than the column.
+        var repeated = defaultValue.Length == 0 ? "none" : defaultValue.Trim('`');
+        var description = ReadSummary(property).Replace($" Default: {repeated}.", "", StringComparison.Ordinal);
         if (!setting.AlternativeNames.IsEmpty)
         {
             description += $" Also accepted as `{string.Join("` or `", setting.AlternativeNames)}`.";
         }
 
-        _text.Append($"| `{setting.Name}` | {FormatDefault(value)} | {description} |\n");
+        _text.Append($"| `{setting.Name}` | {defaultValue} | {description} |\n");
         if (property.PropertyType.GenericTypeArguments is [_, { IsClass: true } item])
         {
             foreach (var child in SettingDefinition.FromType($"{setting.Name}:<name>", item))

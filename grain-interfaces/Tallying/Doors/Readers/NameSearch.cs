@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>How a reader may search the attendees. The values are stored, so do not renumber them.</summary>
+/// <summary>How a reader may search the attendees.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.tallying.name-search")]
 public enum NameSearch
 {

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>The type of an event in the scan log. The values are stored, so do not renumber them.</summary>
+/// <summary>The type of an event in the scan log.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 [GenerateSerializer, Alias("actors.tallying.event-type")]
 public enum TallyEventType
 {

@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>What a bulk action does to each ticket. The values are stored, so do not renumber them.</summary>
+/// <summary>What a bulk action does to each ticket.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum BulkActionKind
 {
     CheckIn = 0,

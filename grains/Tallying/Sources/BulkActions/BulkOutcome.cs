@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>What a bulk action did to one ticket. The values are stored, so do not renumber them.</summary>
+/// <summary>What a bulk action did to one ticket.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum BulkOutcome
 {
     Pending = 0,

@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Whether an import has been undone. The values are stored, so do not renumber them.</summary>
+/// <summary>Whether an import has been undone.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum ImportState
 {
     Applied = 0,

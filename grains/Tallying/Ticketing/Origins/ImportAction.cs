@@ -1,6 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>What an import does to an existing ticket. The values are stored, so do not renumber them.</summary>
+/// <summary>What an import does to an existing ticket.</summary>
+/// <remarks>The values are stored, so do not renumber them.</remarks>
 public enum ImportAction
 {
     /// <summary>The ticket stays as it is, and only its baseline changes.</summary>

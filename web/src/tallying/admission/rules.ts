@@ -35,7 +35,7 @@ export interface Zone {
   readonly checkOut: boolean;
   /** Whether that includes the attendees of a session that is still running. Default: false. */
   readonly checkOutDuringSessions?: true;
-  /** Whether the zone counts a group that checked in elsewhere. It changes only the roll. Default: false. */
+  /** Whether the zone counts a group that checked in elsewhere. It admits expired tickets for a day. Default: false. */
   readonly headCount?: true;
   readonly capacity: number | null;
   readonly refuseWhenFull: boolean;
