@@ -111,7 +111,7 @@ internal sealed partial class MessageGrain(
                 return;
             }
 
-            if (message.Audience is not null)
+            if (message.Audience is not null && !HasExpired(content))
             {
                 await QueueForPublicDevicesAsync(message, content, cancellationToken);
             }
@@ -148,6 +148,8 @@ internal sealed partial class MessageGrain(
         } while (!queues.IsEmpty && !cancellationToken.IsCancellationRequested);
     }
 
+    private bool HasExpired(NotificationContent content) => content.ValidTo <= time.GetUtcNow();
+
     private NotificationContent? DecodeOrSkip(StoredMessage message)
     {
         try
@@ -169,7 +171,7 @@ internal sealed partial class MessageGrain(
     {
         var users = await ReadRecipientsAsync(message, progress);
         var isBulk = message.User is null;
-        var isExpired = content.ValidTo <= time.GetUtcNow();
+        var isExpired = HasExpired(content);
         var isAbandoned = isExpired || (isBulk && await messages.IsStoppedAsync(Id, CancellationToken.None));
         if (!isAbandoned)
         {

@@ -15,6 +15,9 @@ internal static class DeliveryRules
     /// <summary>After a long outage of a push service, deliveries resume within this time.</summary>
     private static readonly TimeSpan s_maxRetryDelay = TimeSpan.FromHours(1);
 
+    /// <summary>An alert must not wait for its backoff while ordinary messages get through.</summary>
+    private static readonly TimeSpan s_maxUrgentRetryDelay = TimeSpan.FromMinutes(1);
+
     /// <summary>
     /// Returns the queue partition for a user's deliveries. Stored deliveries contain this number, so the hash function
     /// must not change.
@@ -37,10 +40,10 @@ internal static class DeliveryRules
     /// </summary>
     /// <param name="attempts">The number of attempts so far, at least 1.</param>
     /// <param name="random">A random number between 0 and 1.</param>
-    public static TimeSpan GetRetryDelay(int attempts, PushOptions options, double random)
+    private static TimeSpan GetRetryDelay(int attempts, TimeSpan maxDelay, PushOptions options, double random)
     {
         var delay = options.RetryDelay * Math.Pow(2, Math.Clamp(attempts - 1, 0, 30));
-        var cappedDelay = delay < s_maxRetryDelay ? delay : s_maxRetryDelay;
+        var cappedDelay = delay < maxDelay ? delay : maxDelay;
         return cappedDelay * (0.5 + random / 2);
     }
 
@@ -113,7 +116,12 @@ internal static class DeliveryRules
 
         DeliveryResult RetryOrExpire()
         {
-            var backoff = GetRetryDelay(due.Attempts + 1, options, random);
+            // Refused keys stay refused until an operator acts, so they get the long backoff.
+            var isUrgent =
+                response.Kind is PushAnswerKind.Retry
+                && NotificationContentCodec.DecodeOrNull(due.Content)?.Urgency is Urgency.High;
+            var maxDelay = isUrgent ? s_maxUrgentRetryDelay : s_maxRetryDelay;
+            var backoff = GetRetryDelay(due.Attempts + 1, maxDelay, options, random);
             var retryAfter = response.RetryAfter ?? TimeSpan.Zero;
             var retryAt = now + (backoff > retryAfter ? backoff : retryAfter);
             return retryAt < delivery.ExpiresAt

@@ -25,21 +25,24 @@ public sealed class NotificationTotals(Tables tables, Totals totals, TimeProvide
     /// <summary>Keeps another transaction from changing the counted rows first. SQLite has only one writer.</summary>
     private string LockRowsSql => tables.IsPostgres ? "FOR UPDATE" : "";
 
-    /// <summary>Counts a message that is about to be added, unless it is scheduled or exists.</summary>
+    /// <summary>Counts a message that is about to be added, unless it is scheduled, has expired or exists.</summary>
     internal SqlStatement CountAdded(StoredMessage message) =>
-        message.IsScheduled
+        message.IsScheduled || message.ValidTo <= message.Created
             ? SqlStatement.None
             : CountMessage(
                 message,
                 new("SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM push_message WHERE id = @Id)", new { message.Id })
             );
 
-    /// <summary>Counts a scheduled message that is about to start for the first time.</summary>
+    /// <summary>Counts a scheduled message that is about to start for the first time, unless it has expired.</summary>
     internal SqlStatement CountStarted(StoredMessage message, DateTimeOffset now) =>
         CountMessage(
             message,
             new(
-                $"SELECT 1 FROM push_message WHERE id = @Id AND NOT started AND NOT done AND due <= @now {LockRowsSql}",
+                $"""
+                SELECT 1 FROM push_message WHERE id = @Id AND NOT started AND NOT done AND due <= @now
+                  AND (valid_to IS NULL OR valid_to > @now) {LockRowsSql}
+                """,
                 new { message.Id, now }
             )
         );

@@ -6,6 +6,12 @@ internal static class NotificationTotalsRebuild
     /// <summary>SQLite has no time zones, but every UTC offset is a multiple of a quarter hour.</summary>
     private const long Quarter = 15 * TimeSpan.TicksPerMinute;
 
+    /// <summary>The messages that expired before anything was sent, as during an outage.</summary>
+    private const string NeverSentSql = """
+        SELECT m.id FROM push_message m WHERE m.expired AND m.told = 0
+          AND NOT EXISTS (SELECT 1 FROM push_delivery d WHERE d.message = m.id AND d.attempts > 0)
+        """;
+
     public static Rebuild Rebuild { get; } = new("notification-totals", RunAsync);
 
     private static async Task RunAsync(RebuildTables tables)
@@ -20,15 +26,18 @@ internal static class NotificationTotalsRebuild
         [
             $"""
                 SELECT '{NotificationMeasures.Messages}' AS measure, due AS at FROM push_message
-                WHERE {NotificationTotals.HasBegunSql} AND {isReal}
+                WHERE {NotificationTotals.HasBegunSql} AND {isReal} AND id NOT IN ({NeverSentSql})
                 """,
             $"SELECT '{NotificationMeasures.Notifications}' AS measure, created AS at FROM notification WHERE {isReal}",
-            $"SELECT '{NotificationMeasures.Notifications}' AS measure, queued AS at FROM push_delivery WHERE user_id = ''",
+            $"""
+                SELECT '{NotificationMeasures.Notifications}' AS measure, queued AS at FROM push_delivery
+                WHERE user_id = '' AND message NOT IN ({NeverSentSql})
+                """,
             $"""
                 SELECT {NotificationMeasures.OfStateSql} AS measure, coalesce(last_attempt, queued) AS at
                 FROM push_delivery
                 WHERE NOT {DeliverySql.IsWaiting} AND state <> {(int)DeliveryState.Read}
-                  AND {NotificationTotals.IsCountedPushSql}
+                  AND {NotificationTotals.IsCountedPushSql} AND message NOT IN ({NeverSentSql})
                 """,
         ];
         foreach (var source in sources)

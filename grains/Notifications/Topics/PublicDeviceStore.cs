@@ -159,7 +159,8 @@ public sealed class PublicDeviceStore(Tables tables, NotificationTotals totals)
                 content.Origin,
                 content.Summary,
                 content.Body,
-                content.Url
+                content.Url,
+                content.Urgency is Urgency.High
             ),
         ];
     }

@@ -55,6 +55,7 @@ public sealed class BroadcastTests
             (await ListAsync()).Select(date => (date.Expired, date.Reached)).Order()
         );
         Assert.Equal(3, world.Sender.AcceptedTitles.Count);
+        Assert.Equal(0, (await ListAsync()).Sum(date => date.Undelivered));
 
         async Task<IReadOnlyList<ListedMessage>> ListAsync() =>
             (await history.ListMessagesAsync(new(), Cancellation)).Items;

@@ -35,6 +35,19 @@ public sealed class DeliveryRulesTests
             GetResultForResponse(CreateBusyResponse(retryAfter: null), attempts, random).RetryAt
         );
 
+    [Theory]
+    [InlineData(PushAnswerKind.Retry, 1)]
+    [InlineData(PushAnswerKind.Refused, 60)]
+    public void GetResult_UrgentMessage_WaitsAtMostAMinuteForTheService(PushAnswerKind kind, int minutes)
+    {
+        var content = NotificationContentCodec.Encode(CreateContent(ttl: 86_400) with { Urgency = Urgency.High });
+        var due = new DueDelivery(CreateDelivery(s_now), content, Attempts: 20, s_now);
+
+        var result = DeliveryRules.GetAttemptResult(due, new(kind, Status: 0), s_options, s_now, random: 1);
+
+        Assert.Equal(s_now.AddMinutes(minutes), result.RetryAt);
+    }
+
     [Fact]
     public void GetResult_WithRetryAfter_PostponesTheDelivery_OrExpiresItIfTooLate()
     {

@@ -12,6 +12,7 @@ public sealed class SqliteNotificationTotalsTests : NotificationTotalsConformanc
         await BroadcastAsync();
         var scheduled = Sample.CreateMessage("later") with { Due = Sample.Noon.AddHours(1) };
         await Storage.GetService<MessageStore>().AddAsync(scheduled, [], Cancellation);
+        await AddExpiredMessageAsync();
         var written = await DescribeAsync();
 
         await RebuildAsync();
@@ -31,6 +32,13 @@ public sealed class SqliteNotificationTotalsTests : NotificationTotalsConformanc
 
         Assert.Equal("messages 1, notifications 1", await DescribeAsync(Sample.Noon));
         Assert.Equal(new DateOnly(2026, 3, 2), await FindCompleteFromAsync(NotificationsGrainModule.Product.Name));
+    }
+
+    private async Task AddExpiredMessageAsync()
+    {
+        var messages = Storage.GetService<MessageStore>();
+        await messages.AddAsync(Sample.CreateMessage("expired") with { ValidTo = Sample.Noon }, [], Cancellation);
+        await messages.SaveProgressAsync("expired", new(0, Last: null, IsDone: true, IsExpired: true), Cancellation);
     }
 
     private async Task RebuildAsync()

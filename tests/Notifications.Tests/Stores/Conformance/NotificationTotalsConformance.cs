@@ -132,6 +132,19 @@ public abstract class NotificationTotalsConformance<THarness> : StorageConforman
     }
 
     [Fact]
+    public async Task Message_ExpiredBeforeItStarts_IsNotCounted()
+    {
+        var due = Sample.Noon.AddDays(1);
+        var scheduled = Sample.CreateMessage("scheduled") with { Due = due, ValidTo = due.AddHours(1) };
+        await Messages.AddAsync(scheduled, [], Cancellation);
+
+        await Messages.TryStartAsync("scheduled", due.AddHours(1), Cancellation);
+        await Messages.AddAsync(Sample.CreateMessage("late") with { ValidTo = Sample.Noon }, [], Cancellation);
+
+        Assert.Equal("", await DescribeAsync());
+    }
+
+    [Fact]
     public async Task Broadcast_CountsEachBrowser_AndThePushesOfThoseThatLeave()
     {
         var devices = Storage.GetService<PublicDeviceStore>();

@@ -1,5 +1,5 @@
 import languages from 'virtual:catalogs/notifications';
-import { getDateFormat, joinFacts, L } from '../../shared/i18n';
+import { getDateFormat, joinFacts, L, P } from '../../shared/i18n';
 import { setUpLanguage } from '../../shared/i18n/page';
 import { describePushState, describeSubscriptionError } from '../common/texts';
 import { toHttpUrl } from '../push/push';
@@ -9,6 +9,7 @@ import { findOutageInError } from '../../shared/network/outage';
 import { OutageNotice } from '../../shared/network/outage-notice';
 import { pollWhileVisible } from '../../shared/network/polling';
 import { getAdvice } from './advice';
+import { selectLatest } from './latest';
 import { loadTopicIds, newsChannel } from './storage';
 import {
   closeUnlistedNotifications,
@@ -82,23 +83,23 @@ function showMessages(messages: readonly NewsMessage[]): void {
   const description = JSON.stringify([document.documentElement.lang, messages]);
   if (description === shownMessages) return;
   shownMessages = description;
-  const latest = messages.filter(
-    (message) => message === messages.find(({ topicId }) => topicId === message.topicId),
-  );
+  const latest = selectLatest(messages, Date.now());
   const earlier = messages.filter((message) => !latest.includes(message));
   byId('latest').replaceChildren(...latest.map(createMessage));
   byId('earlier-messages').replaceChildren(...earlier.map(createMessage));
   byId('earlier').hidden = earlier.length === 0;
 }
 
-function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMessage): HTMLElement {
+function createMessage(message: NewsMessage): HTMLElement {
+  const { sentAt, topicName, origin, summary, body, url } = message;
+  const urgency = message.urgent ? P('notification', 'Urgent') : '';
   const time = getDateFormat({ dateStyle: 'long', timeStyle: 'short' }).format(new Date(sentAt));
   const href = toHttpUrl(url, location.origin);
   return create(
     'article',
     'card',
     markAsOrganiserText(create('h2', '', href ? Object.assign(create('a', '', summary), { href }) : summary)),
-    create('p', 'help', joinFacts(...[time, topicName ?? '', origin ?? ''].filter(Boolean))),
+    create('p', 'help', joinFacts(...[urgency, time, topicName ?? '', origin ?? ''].filter(Boolean))),
     markAsOrganiserText(create('p', 'message-body', body)),
   );
 }

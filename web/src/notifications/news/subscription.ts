@@ -10,6 +10,7 @@ export interface NewsMessage {
   readonly summary: string;
   readonly body: string;
   readonly url: string | null;
+  readonly urgent: boolean;
 }
 
 export interface SubscribedTopics {
