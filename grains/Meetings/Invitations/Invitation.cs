@@ -33,6 +33,9 @@ internal sealed record Invitation(
     /// <summary>The page on which the guest can decline, or null if that is not possible.</summary>
     public string? DeclineUrl { get; init; }
 
+    /// <summary>The hosts who hold the meeting after this host's link was revoked, or an empty string.</summary>
+    public string RemainingHosts { get; init; } = "";
+
     public string? CancellationReason { get; init; }
 
     /// <summary>Whether the meeting was moved. The recipient may know only an earlier date.</summary>

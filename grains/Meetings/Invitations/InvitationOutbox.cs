@@ -78,6 +78,8 @@ internal sealed class InvitationOutbox(
 
         // A cancellation names no guest to a host whom the invitation has never reached.
         var namesGuests = link.Content.Role is MeetingRole.Agent && !(isCancelled && earlier.IncludesFirst);
+        var isFormerHost = isCancelled && link.Content.Role is MeetingRole.Agent && meeting.Closed is null;
+        var hosts = ParticipantNames.ListHostsFor(link, meeting.Content, state.Links);
         var canDecline = DeclineRules.CanAnswer(meeting, link, options.Value.Zone, time.GetUtcNow());
         var language = GuestLanguage.Find(link.Content, organisations.Current);
         return new Invitation(
@@ -93,13 +95,14 @@ internal sealed class InvitationOutbox(
             url,
             IsUpdate: link.Rescheduled is not null && !earlier.IncludesFirst,
             IsOneOfMany: state.Links.Count(other => other.HasToNotify && other.Content.Role == link.Content.Role) > 1,
-            HostNames: isCancelled ? "" : ParticipantNames.ListHostsFor(link, meeting.Content, state.Links),
+            HostNames: isCancelled ? "" : hosts,
             IsRenewed: link.Renewals > 0,
             GuestNames: namesGuests
                 ? ParticipantNames.ListGuestsForHost(meeting.Content, state.Links, link.Revoked)
                 : ""
         )
         {
+            RemainingHosts = isFormerHost ? hosts : "",
             WasMoved = link.Moves > 0,
             DeclineUrl = canDecline ? site + GuestLanguage.GetDeclinePath(meetingId, key, language) : null,
             CancellationReason = link.Revoked == meeting.Closed ? meeting.CancellationReason : null,

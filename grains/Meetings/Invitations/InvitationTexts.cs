@@ -28,6 +28,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
     {
         var subject = invitation switch
         {
+            { RemainingHosts: not "" } => language.L("No longer your meeting: {meeting}", invitation.Title),
             { IsCancelled: true } => language.L("Cancelled: {meeting}", invitation.Title),
             { IsUpdate: true } => language.L("Changed: {meeting}", invitation.Title),
             { IsReminder: true } => language.L("Reminder: {meeting}", invitation.Title),
@@ -72,7 +73,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
         if (invitation.IsCancelled)
         {
-            if (invitation.WasMoved)
+            if (invitation is { WasMoved: true, RemainingHosts: "" })
             {
                 body.AddText(
                     language.L("If you were given another date for this meeting, that date is cancelled too.")
@@ -156,6 +157,7 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
     private string GetBannerLabel(Invitation invitation) =>
         invitation switch
         {
+            { RemainingHosts: not "" } => language.P("title of a meeting email", "Changed"),
             { IsCancelled: true } => language.P("title of a meeting email", "Cancelled"),
             { IsUpdate: true } => language.P("title of a meeting email", "Changed"),
             { IsReminder: true } => language.P("title of an email", "Reminder"),
@@ -168,6 +170,11 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         var name = invitation.Content.Name;
         return invitation switch
         {
+            { RemainingHosts: not "" } => language.L(
+                "You are no longer a host of “{meeting}”, and your link no longer works. The meeting takes place with {hosts}.",
+                name,
+                invitation.RemainingHosts
+            ),
             { IsCancelled: true } => language.L(
                 "Your invitation to “{meeting}” has been cancelled. Your link no longer works.",
                 name

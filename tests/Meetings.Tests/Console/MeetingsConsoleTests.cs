@@ -24,6 +24,27 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task BookAgain_AfterACancellation_CreatesTheSameMeetingForTheSameGuest()
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Rent arrears");
+        await page.FillAsync("Start", "2099-02-15T10:00");
+        await page.FillAsync("Guest", "Wanda Roux wanda@example.org");
+        await page.SubmitAsync();
+        await page.ClickAndConfirmAsync("Cancel meeting", "for good");
+
+        await page.ClickAsync("Book again");
+        await page.SubmitAsync();
+
+        var meetings = await host.ListItemsAsync("/api/meetings?search=arrears");
+        Assert.Equal(2, meetings.Count);
+        Assert.Single(meetings.DistinctBy(meeting => $"{meeting["name"]} {meeting["start"]}", StringComparer.Ordinal));
+        await page.RefreshUntilAsync(() => page.ShowsText("Join as host"));
+        page.ShouldHaveRow("Wanda Roux", "wanda@example.org");
+    }
+
+    [Fact]
     public async Task Meeting_WithAGuestButNoHost_IsReportedInTheFormAndOnHome()
     {
         await using var page = await host.OpenPageAsync("/console/meetings");

@@ -42,6 +42,24 @@ public sealed class HandOverTests(SharedCluster cluster)
     }
 
     [Fact]
+    public async Task FormerHostsEmail_AfterAHandOver_SaysWhoHoldsTheMeeting()
+    {
+        await using var world = await cluster.CreateWorldAsync();
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Anna"));
+        await world.DequeueInvitationMailsAsync();
+
+        await world.Meeting.AssignHostAsync(await AddColleagueAsync(world, "Karim") with { ReplacedLink = 1 });
+
+        var store = world.Cluster.Services.GetRequiredService<MailStore>();
+        var mails = await store.ClaimDueAsync(world.Now, world.Now.AddYears(1), 100, Cancellation);
+        var toAnna = Assert.Single(mails.Select(mail => JsonNode.Parse(mail.Payload)!["Mail"]!), mail =>
+            (string?)mail["Calendar"]!["Method"] is "CANCEL"
+        );
+        Assert.StartsWith("No longer your meeting", (string?)toAnna["Subject"], StringComparison.Ordinal);
+        Assert.Contains("takes place with Karim", toAnna.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Meeting_PassedOnTwice_RemembersItsFirstHostAndIgnoresALateRepeat()
     {
         await using var world = await cluster.CreateWorldAsync();
