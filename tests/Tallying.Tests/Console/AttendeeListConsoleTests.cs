@@ -93,6 +93,30 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
         Assert.Equal(21, (await host.ListItemsAsync("/api/campaigns/bulk-all/certificates?type=vip")).Count);
     }
 
+    [Theory]
+    [InlineData("Change ticket type", "type=vip")]
+    [InlineData("Revoke", "status=revoked")]
+    public async Task BulkAction_ForAllButOne_ReachesTheOtherPagesAndSparesThatOne(string action, string changed)
+    {
+        var slug = $"all-but-{changed.Split('=')[0]}";
+        await host.PutAsync($"/api/campaigns/{slug}", new { name = "All but one" });
+        await host.PutAsync($"/api/campaigns/{slug}/ticket-types/vip", new { name = "VIP" });
+        for (var number = 10; number < 33; number++)
+        {
+            await AddAttendeeAsync(slug, $"Guest {number}", new { seat = "1" });
+        }
+
+        await using var page = await OpenListAsync(slug, rowCount: 20);
+        await page.TickRowAsync(SelectPage);
+        await page.ClickAsync("Select all 23");
+        await page.TickRowAsync("Select Guest 11", isTicked: false);
+        await page.ClickAndConfirmAsync(action, "22 tickets");
+
+        var tickets = await host.ListItemsAsync($"/api/campaigns/{slug}/certificates?{changed}");
+        Assert.Equal(22, tickets.Count);
+        Assert.DoesNotContain(tickets, ticket => ticket.ToJsonString().Contains("Guest 11", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task BulkResend_AttendeeWithoutAnAddress_IsReportedAndNotCounted()
     {

@@ -6,16 +6,22 @@ namespace Actors.Api.StaffConsole.Components;
 /// </summary>
 public sealed class RowSelection
 {
+    /// <summary>The selected rows, or the deselected ones if <see cref="IsAll"/> is true.</summary>
     private readonly HashSet<object> _keys = [];
-    private int _total;
 
     /// <summary>The keys of the selected rows. It is empty if <see cref="IsAll"/> is true.</summary>
-    public IReadOnlyCollection<object> Keys => _keys;
+    public IReadOnlyCollection<object> Keys => IsAll ? [] : _keys;
 
-    /// <summary>Whether every row that matches the search and the filters is selected, on all pages.</summary>
+    /// <summary>
+    /// Whether the rows on all pages are selected, except those that were deselected since. List the rows that match
+    /// <see cref="Query"/> and the filters, and keep those that the selection <see cref="Contains"/>.
+    /// </summary>
     public bool IsAll { get; private set; }
 
-    public int Count => IsAll ? _total : _keys.Count;
+    public int Count => IsAll ? Math.Max(0, MatchCount - _keys.Count) : _keys.Count;
+
+    /// <summary>The number of rows on all pages.</summary>
+    public int MatchCount { get; private set; }
 
     /// <summary>The query whose result the table shows.</summary>
     public ListQuery Query { get; private set; } = new();
@@ -26,7 +32,7 @@ public sealed class RowSelection
         IsAll = false;
     }
 
-    public bool Contains(object key) => IsAll || _keys.Contains(key);
+    public bool Contains(object key) => IsAll != _keys.Contains(key);
 
     internal void SelectAll()
     {
@@ -34,16 +40,9 @@ public sealed class RowSelection
         IsAll = true;
     }
 
-    /// <summary>Selects or deselects rows. A selection of all rows first shrinks to the visible ones.</summary>
-    internal void Set(IEnumerable<object> keys, bool isSelected, IEnumerable<object> visibleKeys)
+    internal void Set(IEnumerable<object> keys, bool isSelected)
     {
-        if (IsAll)
-        {
-            IsAll = false;
-            _keys.UnionWith(visibleKeys);
-        }
-
-        if (isSelected)
+        if (isSelected != IsAll)
         {
             _keys.UnionWith(keys);
         }
@@ -61,6 +60,6 @@ public sealed class RowSelection
         }
 
         Query = query;
-        _total = total;
+        MatchCount = total;
     }
 }
