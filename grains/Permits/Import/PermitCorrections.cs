@@ -7,6 +7,7 @@ internal static class PermitCorrections
 {
     private const string Correct = "correct";
     private const string Separate = "separate";
+    private const string Skip = "skip";
     private const string Transfer = "transfer";
 
     /// <summary>A file repeats the register if at least one row in this many is a stored permit.</summary>
@@ -14,22 +15,30 @@ internal static class PermitCorrections
 
     private static readonly ImportChoice[] s_choices =
     [
-        new(Separate, Translatable("No, keep the stored permit as it is")),
+        new(Separate, Translatable("No, it is another permit")),
         new(Correct, Translatable("Yes, update the stored permit")),
         new(Transfer, Translatable("No, give the stored permit to this new holder")),
     ];
 
-    /// <summary>Returns the numbers of the permits that the user chose to correct or to transfer, by line.</summary>
-    public static Dictionary<int, (long Number, bool IsNewHolder)> Ask(
+    /// <summary>The questions, in the order in which they are asked.</summary>
+    private enum Doubt
+    {
+        LikelyCorrection,
+        FormerHolder,
+        Similar,
+    }
+
+    /// <summary>Returns what the user chose for the rows that add no permit, by line.</summary>
+    public static Dictionary<int, RowDecision> Ask(
         PlannedPermit[] plan,
         IReadOnlyList<KnownPermit> stored,
         ImportedKinds kinds,
         QuestionList questions
     )
     {
-        var chosen = new Dictionary<int, (long Number, bool IsNewHolder)>();
+        var chosen = new Dictionary<int, RowDecision>();
         var candidates = FindCandidates(plan, stored).OrderBy(candidate => candidate.Row.Source.Line);
-        foreach (var group in candidates.GroupBy(candidate => candidate.IsLikely).OrderBy(group => !group.Key))
+        foreach (var group in candidates.GroupBy(candidate => candidate.Doubt).OrderBy(group => group.Key))
         {
             var asked = group.ToList();
             var rows = asked.ConvertAll(candidate =>
@@ -39,11 +48,13 @@ internal static class PermitCorrections
                 ? only.Text
                 : Translatable("Do these rows belong to permits that are already in the list?");
             var answers = questions.AskForEach(CreateQuestion(asked, text), rows);
-            foreach (var (candidate, answer) in asked.Zip(answers).Where(pair => pair.Second is Correct or Transfer))
+            foreach (
+                var (candidate, answer) in asked.Zip(answers).Where(pair => pair.Second is Correct or Transfer or Skip)
+            )
             {
                 foreach (var planned in candidate.Series)
                 {
-                    chosen[planned.Row.Source.Line] = (candidate.Permit.Number, answer is Transfer);
+                    chosen[planned.Row.Source.Line] = new(candidate.Permit.Number, answer is Transfer, answer is Skip);
                 }
             }
         }
@@ -59,6 +70,21 @@ internal static class PermitCorrections
             return new("likely-corrections", Translatable("Probably the same permits"), text, count, s_choices)
             {
                 Suggestion = Correct,
+            };
+        }
+
+        if (candidates[0].Doubt is Doubt.FormerHolder)
+        {
+            ImportChoice leaveOut = new(Skip, Translatable("It names a former holder, so leave the row out"));
+            return new(
+                "former-holders",
+                Translatable("Permits that have a new holder"),
+                text,
+                count,
+                [leaveOut, .. s_choices]
+            )
+            {
+                Suggestion = Skip,
             };
         }
 
@@ -202,6 +228,21 @@ internal static class PermitCorrections
     {
         public ImportRow Row => Series[^1].Row;
 
+        public Doubt Doubt =>
+            IsLikely switch
+            {
+                true => Doubt.LikelyCorrection,
+                false when MayNameFormerHolder => Doubt.FormerHolder,
+                false => Doubt.Similar,
+            };
+
+        /// <summary>Nothing is kept of a former holder, so any other name on the permit's days may be theirs.</summary>
+        private bool MayNameFormerHolder =>
+            Permit.HasFormerHolder
+            && Row.Outcome is ImportOutcome.New
+            && Permit.Overlaps(Series[^1].Entry)
+            && !PermitMatcher.HasSameHolder(Permit.Entry, Series[^1].Entry);
+
         /// <summary>Two numbers that the office has given speak for two permits.</summary>
         public bool IsLikely =>
             Likeness.IsLikely
@@ -211,3 +252,6 @@ internal static class PermitCorrections
             );
     }
 }
+
+/// <summary>What the user chose for a row that resembles the permit with this number.</summary>
+internal readonly record struct RowDecision(long Number, bool IsNewHolder, bool IsSkipped);

@@ -22,6 +22,10 @@ public sealed class PermitImportPlanner
         "not_withdrawn",
         Translatable("This permit is already in the list. To end it, withdraw it on its page.")
     );
+    private static readonly ImportProblem s_formerHolder = new(
+        "former_holder",
+        Translatable("This permit has been given to a new holder.")
+    );
     private static readonly ImportProblem s_localeIgnored = new(
         "locale_ignored",
         Translatable(
@@ -133,6 +137,14 @@ public sealed class PermitImportPlanner
             if (!corrections.TryGetValue(planned.Row.Source.Line, out var chosen))
             {
                 return planned;
+            }
+
+            if (chosen.IsSkipped)
+            {
+                return planned with
+                {
+                    Row = planned.Row with { Outcome = ImportOutcome.Skipped, Warnings = [s_formerHolder] },
+                };
             }
 
             // The other warnings of a new row do not apply to a stored permit.

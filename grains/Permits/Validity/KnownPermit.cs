@@ -17,6 +17,8 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
     /// <summary>What the imports last read for the permit, or null.</summary>
     public PermitBaseline? Baseline { get; init; }
 
+    public bool HasFormerHolder { get; init; }
+
     public ImmutableArray<PermitTerm> Terms => EarlierTerms.Add(Entry.GetTerm());
 
     public static KnownPermit From(RegisteredPermit permit) =>
@@ -33,6 +35,7 @@ public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdraw
             Merged = permit.Record.Merged,
             NeedsCheckCode = permit.Record.NeedsCheckCode,
             Baseline = permit.Baseline,
+            HasFormerHolder = permit.HasFormerHolder,
         };
 
     /// <summary>Returns the permit as the imports last read it, or null unless staff have changed it since.</summary>

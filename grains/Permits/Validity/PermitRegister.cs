@@ -350,7 +350,11 @@ public sealed class PermitRegister(Tables tables, WithheldRecords withheld) : ID
             : null;
 
     private static RegisteredPermit ToPermit(DossierStore.Document document) =>
-        new(document.Case, document.WithdrawnAt, document.Certificate) { Baseline = document.Baseline };
+        new(document.Case, document.WithdrawnAt, document.Certificate)
+        {
+            Baseline = document.Baseline,
+            HasFormerHolder = document.TransferredAt is not null,
+        };
 
     private IAsyncEnumerable<DossierStore.Document> ReadManualDocumentsAsync(CancellationToken cancellationToken) =>
         KeysetPaging

@@ -6,6 +6,8 @@ public sealed record RegisteredPermit(Dossier Record, DateTimeOffset? WithdrawnA
     /// <summary>What the imports last read for the permit, or null.</summary>
     public PermitBaseline? Baseline { get; init; }
 
+    public bool HasFormerHolder { get; init; }
+
     public long Number => Record.Number.GetValueOrDefault();
 
     public PermitStatus GetStatus(DateOnly today)

@@ -111,6 +111,27 @@ public sealed class PermitHolderTests(PermitApi api)
         Assert.True(await IsValidAsync(successor["checkUrl"]!.ToString().Split('#')[1]));
     }
 
+    [Theory]
+    [InlineData("Girard", "1972-03-12", "AOT-27-012")]
+    [InlineData("Boulangerie Vasseur", "", "T/27/0044")]
+    public async Task Import_OfTheOldFileAfterANewHolder_GivesTheFormerOneNoPermit(
+        string name,
+        string born,
+        string reference
+    )
+    {
+        var file = $"{Header}{reference},,{name},{born},2020-01-01,2098-01-01";
+        await ImportAsync(file);
+        var listed = await api.GetJsonAsync($"/api/permits?search={Uri.EscapeDataString(name)}");
+        var successor = Describe("Karim", $"Haddad {reference}", "1990-07-14");
+        successor["reference"] = reference;
+        await SendAsync(HttpMethod.Put, $"/api/permits/{listed["items"]![0]!["id"]}", successor);
+
+        var import = await ImportAsync(file, "&suggestions=true");
+
+        Assert.Equal("""{"skipped":1}""", import["counts"]!.ToJsonString());
+    }
+
     [Fact]
     public async Task Export_OfANewHolder_HasNoTermOrCheckOfTheFormerOne()
     {

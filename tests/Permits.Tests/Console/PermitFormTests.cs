@@ -46,6 +46,37 @@ public sealed class PermitFormTests(ConsoleHost host) : IClassFixture<ConsoleHos
         Assert.Equal(("Number plate", "office"), ((string?)detail["name"], (string?)detail["audience"]));
     }
 
+    [Theory]
+    [InlineData(true, "M12")]
+    [InlineData(false, null)]
+    public async Task NewHolder_KeepsTheDetails_OnlyIfThatIsTicked(bool keeps, string? expected)
+    {
+        const string DetailPath = "/api/permits/details/pitch";
+        await host.PutAsync(DetailPath, new { name = "Pitch", audience = "office" });
+        var values = new
+        {
+            lastName = $"Girard {keeps}",
+            starts = "2026-01-01",
+            ends = "2026-12-31",
+            details = new { pitch = "M12" },
+        };
+        var path = $"/api/permits/{(await host.PostAsync("/api/permits", values))["id"]}";
+        await using var page = await host.OpenPageAsync(path.Replace("/api/", "/console/", StringComparison.Ordinal));
+
+        await page.ClickAsync("Correct the permit");
+        await page.FillAsync("Last name", "Haddad");
+        await page.SelectAsync("Same person or another?", "A new holder");
+        await page.SetCheckboxAsync("Keep these details: Pitch M12", keeps);
+        await page.SubmitAsync();
+
+        var permit = await host.GetAsync(path);
+        using var removal = await host.AdminClient.DeleteAsync(
+            DetailPath.ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(expected, (string?)permit["details"]?["pitch"]);
+    }
+
     [Fact]
     public async Task Reminders_SwitchedOn_KeepAColleaguesText()
     {
