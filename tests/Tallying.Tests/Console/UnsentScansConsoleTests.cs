@@ -39,6 +39,47 @@ public sealed class UnsentScansConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Reports_OfAnAnonymisedEvent_AwaitNoScanner()
+    {
+        await CreateEventAsync();
+        await AddClosedAsync("Cellar", seenHoursAgo: 50, closedHoursAgo: 1);
+
+        await host.PostAsync($"/api/campaigns/{_slug}/anonymise", new { confirm = _slug });
+
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{_slug}/reports");
+        await page.RefreshUntilAsync(() => page.ShowsText("This event is anonymised") && page.ShowsText("Exports"));
+        Assert.Empty(page.GetTexts("#unsent-scans"));
+    }
+
+    [Fact]
+    public async Task Reports_AfterAReplacedCodeGotIn_SayWhyTheTotalsDiffer()
+    {
+        var campaign = $"/api/campaigns/{_slug}";
+        await host.PutAsync(campaign, new { name = "Gym" });
+        var lost = (await host.PostAsync($"/qrcode/{_slug}/save-certificate/", new { data = new { name = "Ada" } }))[
+            "data"
+        ]!["uuid"];
+        var reader = (
+            await host.PostAsync($"/qrcode/{_slug}/save-reader/", new { name = "Door", enable_tallying = true })
+        )["data"]!["uuid"];
+        var replacement = (await host.PostAsync($"{campaign}/certificates/{lost}/replace", new { }))["id"];
+        var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() + 1;
+
+        var events = new[] { $"{lost}", $"{replacement}" }.Select(certificate => new
+        {
+            certificate,
+            @event = Guid.NewGuid(),
+            timestamp,
+            offline = true,
+        });
+        await host.PostAsync($"/pointage/?uuid={reader}", new { events });
+
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{_slug}/reports");
+        await page.RefreshUntilAsync(() => page.ShowsText("1 belongs to no attendee"));
+        Assert.Equal(1, (int?)(await host.GetAsync($"{campaign}/visits"))["total"]!["entries"]);
+    }
+
+    [Fact]
     public async Task Reports_WhileAnotherDeviceUsesTheLink_StillNameTheScanner()
     {
         await CreateEventAsync();

@@ -27,7 +27,14 @@ internal sealed class AwaitedScannerService(
     )
     {
         var scanners = await readers.ListAllAsync(caller, slug, cancellationToken);
-        var current = await rules.GetCurrentAsync(slug);
+        var history = await rules.GetHistoryAsync(slug);
+        if (history.IsClosed)
+        {
+            // Anonymising has closed the scanners, and no scan can be added any more.
+            return [];
+        }
+
+        var current = history.GetCurrent();
         var span = new EventCalendar(current).Span;
         var now = time.GetUtcNow();
         var awaited = new List<AwaitedScanner>();
