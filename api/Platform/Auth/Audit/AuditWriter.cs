@@ -67,7 +67,16 @@ internal sealed partial class AuditWriter(AuditStore store, TimeProvider time, I
     /// <summary>
     /// Copies an event that is not in the database to the process log, so that it is not lost if the process exits.
     /// </summary>
-    public void CopyToProcessLog(AuditEvent auditEvent) => LogNotWritten(logger, auditEvent);
+    public void CopyToProcessLog(AuditEvent auditEvent) =>
+        LogNotWritten(
+            logger,
+            auditEvent.Action,
+            auditEvent.Who,
+            auditEvent.Address,
+            auditEvent.What,
+            auditEvent.About,
+            auditEvent.Outcome
+        );
 
     private async Task<bool> RetryAllAsync()
     {
@@ -111,6 +120,17 @@ internal sealed partial class AuditWriter(AuditStore store, TimeProvider time, I
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log could not be written: {Event}")]
-    private static partial void LogNotWritten(ILogger logger, AuditEvent @event);
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The audit log could not be written in time: {Action} by {Who} from {Address}: {What} {About}, {Outcome}"
+    )]
+    private static partial void LogNotWritten(
+        ILogger logger,
+        string action,
+        string who,
+        string address,
+        string what,
+        string about,
+        string outcome
+    );
 }
