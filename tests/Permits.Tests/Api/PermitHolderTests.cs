@@ -127,7 +127,7 @@ public sealed class PermitHolderTests(PermitApi api)
         successor["reference"] = reference;
         await SendAsync(HttpMethod.Put, $"/api/permits/{listed["items"]![0]!["id"]}", successor);
 
-        var import = await ImportAsync(file, "&suggestions=true");
+        var import = await ImportAsync(file);
 
         Assert.Equal("""{"skipped":1}""", import["counts"]!.ToJsonString());
     }

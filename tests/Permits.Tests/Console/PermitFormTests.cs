@@ -64,7 +64,7 @@ public sealed class PermitFormTests(ConsoleHost host) : IClassFixture<ConsoleHos
         await using var page = await host.OpenPageAsync(path.Replace("/api/", "/console/", StringComparison.Ordinal));
 
         await page.ClickAsync("Correct the permit");
-        await page.FillAsync("Last name", "Haddad");
+        await page.FillAsync("Last name", keeps ? "Haddad" : "Okafor");
         await page.SelectAsync("Same person or another?", "A new holder");
         await page.SetCheckboxAsync("Keep these details: Pitch M12", keeps);
         await page.SubmitAsync();
