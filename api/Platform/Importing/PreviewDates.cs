@@ -12,6 +12,10 @@ internal static partial class PreviewDates
             );
 
     /// <summary>Matches only a whole word, so that a reference such as AT-2027-06-03 stays as it is.</summary>
-    [GeneratedRegex(@"(?<!\S)\d{4}-\d\d-\d\d(?![^\s,])", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(
+        @"(?<![^\s(])\d{4}-\d\d-\d\d(?=[,.)?]*(\s|$))",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1_000
+    )]
     private static partial Regex IsoDateRegex();
 }

@@ -65,6 +65,11 @@ public sealed class ExpiryReminderSender(
             return null;
         }
 
+        if (queued.DueDay != today)
+        {
+            await store.SetDayAsync(key, waiting.RowId, today, cancellationToken);
+        }
+
         var settings = await store.ReadSettingsAsync(cancellationToken);
         return Compose(key, notice, settings.Instructions);
     }

@@ -192,6 +192,19 @@ public class ExpiryReminderStore(Tables tables, ExpiryReminderTable table, strin
             cancellationToken
         );
 
+    /// <summary>Dates a queued reminder to its latest attempt, which can be days later after an outage.</summary>
+    internal async Task SetDayAsync(string key, string mailId, DateOnly day, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE {table.Name} AS r SET day = @day WHERE r.key = @key AND r.mail_id = @mailId AND {IsQueued}",
+            new
+            {
+                key,
+                mailId,
+                day = day.DayNumber,
+            },
+            cancellationToken
+        );
+
     internal async Task DropAsync(string key, string mailId, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             table.Drop("r.key = @key AND r.mail_id = @mailId"),

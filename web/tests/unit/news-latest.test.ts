@@ -17,7 +17,7 @@ const messages = [
 ];
 
 test.each([
-  [5, ['Parking', 'Menu', 'Bridge closed']],
+  [5, ['Bridge closed', 'Parking', 'Menu']],
   [26, ['Parking', 'Menu']],
 ])('at hour %i, the top of the page has %j', (hours, expected) => {
   expect(selectLatest(messages, hours * hour).map(({ summary }) => summary)).toEqual(expected);

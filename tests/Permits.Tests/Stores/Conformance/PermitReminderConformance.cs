@@ -159,6 +159,16 @@ public abstract class PermitReminderConformance<THarness> : StorageConformance<T
     }
 
     [Fact]
+    public async Task QueuedReminder_SentAfterAnOutage_HasThatDay()
+    {
+        await QueueAsync();
+
+        Assert.NotNull(await ReviewAsync(daysLater: 2));
+
+        Assert.Equal(Today.AddDays(2), Assert.Single(await Reminders.ListHistoryAsync(Key, Cancellation)).Day);
+    }
+
+    [Fact]
     public async Task QueuedReminder_TurnComesAfterTheLastDay_IsNeitherSentNorFailed()
     {
         await QueueAsync();

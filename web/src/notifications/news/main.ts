@@ -92,14 +92,15 @@ function showMessages(messages: readonly NewsMessage[]): void {
 
 function createMessage(message: NewsMessage): HTMLElement {
   const { sentAt, topicName, origin, summary, body, url } = message;
-  const urgency = message.urgent ? P('notification', 'Urgent') : '';
+  const marks = message.urgent ? [create('strong', 'urgent', P('notification', 'Urgent'))] : [];
   const time = getDateFormat({ dateStyle: 'long', timeStyle: 'short' }).format(new Date(sentAt));
   const href = toHttpUrl(url, location.origin);
   return create(
     'article',
     'card',
+    ...marks,
     markAsOrganiserText(create('h2', '', href ? Object.assign(create('a', '', summary), { href }) : summary)),
-    create('p', 'help', joinFacts(...[urgency, time, topicName ?? '', origin ?? ''].filter(Boolean))),
+    create('p', 'help', joinFacts(...[time, topicName ?? '', origin ?? ''].filter(Boolean))),
     markAsOrganiserText(create('p', 'message-body', body)),
   );
 }
