@@ -141,7 +141,10 @@ internal sealed record VisitLobby(Topic Topic, Person Person) : LinkStep(Topic, 
         var booking = world.Bookings[Topic];
         var isTime = world.Now > booking.Start.AddHours(-1) && world.Now < booking.End;
         var isFirstVisit = !booking.Attendees.ContainsKey(Person.GetName()) && !link.IsSpent;
-        return Person.IsGuest() && booking.IsOpen && isTime && isFirstVisit && !world.IsPartnerFailing;
+
+        // A guest who has declined opens the page to take that back, and does not wait for a host.
+        var isExpected = Person.IsGuest() && !link.Answer.IsDeclined;
+        return isExpected && booking.IsOpen && isTime && isFirstVisit && !world.IsPartnerFailing;
     }
 
     protected override async Task<Outcome> RunAsync(CentreWorld world, Booking booking, HeldLink link)

@@ -112,6 +112,15 @@ internal sealed class OfficeWorld(PermitOffice setup) : World(At(setup.FirstDay,
             )
         );
 
+    /// <summary>Allows a term that covers several stored ones to take their renewals out of the totals.</summary>
+    public void MayReplaceRenewal(Applicant applicant, PermitTerm term)
+    {
+        if (Permits.Exists(permit => GetApplicant(permit) == applicant && GetTerms(permit).Count(term.Overlaps) > 1))
+        {
+            Past.MayCorrect(DaysOfPermits);
+        }
+    }
+
     /// <remarks>
     /// Failed public checks are answered ever more slowly, so reading the views takes time. It must not span midnight.
     /// </remarks>

@@ -76,9 +76,11 @@ internal sealed record Import(Applicant Applicant, Term Term, Variation Variatio
         if (reply.Json["id"] is not null)
         {
             Array.ForEach(applicants, applicant => world.Decisions.Decide(applicant));
+            Array.ForEach(applicants, applicant => world.MayReplaceRenewal(applicant, term));
         }
 
-        if (reply.Json.Items("refused").Count == 0)
+        var namesFormerHolder = reply.Json.Items("warnings").Exists(warning => warning.Text("code") == "former_holder");
+        if (reply.Json.Items("refused").Count == 0 && !namesFormerHolder)
         {
             Array.ForEach(applicants, applicant => world.ExpectTerm(applicant, term));
         }
@@ -114,6 +116,7 @@ internal sealed record Correct(Applicant Applicant, Term Term, Variation Variati
         if (reply.IsSuccess)
         {
             world.Decisions.Decide(Applicant, $"lastName of {world.GetName(id)}");
+            world.MayReplaceRenewal(Applicant, term);
             world.ExpectTerm(Applicant, term);
         }
 

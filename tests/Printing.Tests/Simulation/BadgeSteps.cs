@@ -53,6 +53,7 @@ internal sealed record CheckIn(Person Person, bool ArrivesLate) : Step<ShopWorld
             await world.Public.PostAsync($"/pointage/?uuid={world.Door.Reader}", new { events = new[] { scan } })
         ).Required();
         world.Door.LastOnlineAt = world.Now;
+        world.Past.MayCorrect(at);
         var ledger = world.Ledger;
         var isFirst = !ledger.CheckedIn.Contains(Person) && !ledger.Badges.Exists(badge => badge.Person == Person);
         if (isFirst && !ArrivesLate && world.Door.PairedWith is { } terminal)

@@ -74,7 +74,9 @@ internal sealed record Announce(Slot Slot, Announcement Announcement, bool ToAll
         foreach (var ticket in tickets)
         {
             var isForAllDates = ticket is { SessionId: "", ValidUntil: null };
-            var isExpected = ids.Contains(ticket.SessionId) || (isForAllDates && ToAllDates);
+            var isExpected =
+                ids.Contains(ticket.SessionId)
+                || (isForAllDates && ToAllDates && ticket.Page.Text("sessions") is not "any");
             var own = notices[ticket.Recipient].ToList();
             Invariant.Holds(
                 "messages: everyone who is expected at a changed session is told once",

@@ -367,7 +367,11 @@ internal sealed class Doors(FairWorld world)
     /// <summary>An entry counts for the day on which its session began, or else for the zone's day.</summary>
     private IEnumerable<DateOnly> ListDays(string sessionId, DateTimeOffset time) =>
         world
-            .Views.Sessions.Where(session => sessionId.Length == 0 || session.Id == sessionId)
+            .Views.Sessions.Where(session =>
+                sessionId.Length == 0
+                || session.Id == sessionId
+                || (session.Times.From <= time && time < session.Times.Until)
+            )
             .Select(session => session.Times.From)
             .Append(world.Setup.Entrance is Entrance.NightlyCheckOut ? time.AddHours(-4) : time)
             .Append(time)

@@ -244,6 +244,7 @@ internal sealed partial class Inboxes(FairWorld world)
             .Select(ticket => _emailedTimes.GetValueOrDefault((person, ticket.Chain)))
             .ToList();
         return Views.ListSignUps(person, "waiting", "offered").Any(signUp => signUp.SessionId == session.Id)
+            || Views.LiveTickets.Any(ticket => ticket.Owner == person && ticket.Page.Text("sessions") is "every")
             || emailed.Exists(names => names?.Any(name => times.StartsWith(name, StringComparison.Ordinal)) ?? true);
     }
 

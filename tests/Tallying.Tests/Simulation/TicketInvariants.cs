@@ -8,6 +8,7 @@ internal sealed class TicketInvariants(FairWorld world)
     private const string Views = "views: list, ticket, feed and door agree";
 
     private readonly HashSet<string> _revoked = [];
+    private readonly Dictionary<int, bool> _blockedByImport = [];
     private readonly HashSet<string> _erased = [];
 
     public async Task CheckAsync(Step? step, Dictionary<string, string> facts)
@@ -166,10 +167,17 @@ internal sealed class TicketInvariants(FairWorld world)
                 $"{ticket}"
             );
             Invariant.Holds(
-                "withdrawals: only staff lift a block",
-                ticket.IsBlocked || !before.IsBlocked || step is Unblock or UndoImport,
+                "withdrawals: only staff lift a block, or an import its own",
+                ticket.IsBlocked
+                    || !before.IsBlocked
+                    || step is Unblock or UndoImport
+                    || (step is Import && _blockedByImport.GetValueOrDefault(ticket.Chain)),
                 $"{ticket}"
             );
+            if (ticket.IsBlocked && !before.IsBlocked)
+            {
+                _blockedByImport[ticket.Chain] = step is Import or UndoImport;
+            }
         }
     }
 }
