@@ -74,8 +74,8 @@ public sealed class ClusterGuideTests
 
             await RunSectionAndSaveReportAsync(guide, "Test fault tolerance", "chaos");
 
-            // Whether a new silo answers its first scans in time depends on the free CPU, and a late answer is a 503. No
-            // other HTTP error is expected. The report lists the first failures, and HTTP errors with their URL.
+            // A new silo compiles about 5,000 methods for its first scans. With its share of two cores, that can outlast a
+            // door's deadline, which gives a 503. No other HTTP error is expected. The report lists them with their URL.
             var scaling = await RunSectionAndSaveReportAsync(guide, "Scale", "scale");
             Assert.DoesNotMatch(@"(GET|POST) http\S+ (?!503\b)", scaling);
 
