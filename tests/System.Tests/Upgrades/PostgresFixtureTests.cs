@@ -1,3 +1,4 @@
+using Actors.Migrations;
 using Actors.Platform.Tests.Stores;
 using Actors.Silo.Hosting;
 
@@ -50,8 +51,15 @@ public sealed class PostgresFixtureTests
             .DisposeAsync();
         installation.AssertSameSchemaAs(new(api.DataPath, empty));
 
+        var upgradeBackups = Directory.GetFiles(backups.Path, "*-upgrade.backup");
+        if (format == Chain.Steps[^1].Release.ToString())
+        {
+            Assert.Empty(upgradeBackups);
+            return;
+        }
+
         // The journal of a backup must have the name by which the old release looks for it.
-        await using var backup = File.OpenRead(Assert.Single(Directory.GetFiles(backups.Path, "*-upgrade.backup")));
+        await using var backup = File.OpenRead(Assert.Single(upgradeBackups));
         var unpacked = new Installation(Path.Combine(backups.Path, "unpacked"), Database: null);
         var manifest = BackupArchive.Read(
             backup,
