@@ -87,6 +87,8 @@ internal sealed class WebhookPayloadsDescription(IEnumerable<WebhookEventType> t
         {
             OperationId = type.Name,
             Summary = Language.English.Translate(type.Label),
+            // An event carries no token. Its signature is one of the headers.
+            Security = [],
             Parameters =
             [
                 .. s_headers.Select(header => new OpenApiParameter

@@ -18,6 +18,7 @@ public sealed class WebhookPayloadTests
         var described = document["webhooks"]!.AsObject();
         Assert.Equal(types, described.Select(pair => pair.Key));
         Assert.All(types, type => Assert.NotEmpty(GetData(type).AsObject()));
+        Assert.All(types, type => Assert.Equal("[]", described[type]!["post"]!["security"]?.ToJsonString()));
         Assert.DoesNotContain("\"$ref\":\"#/properties", described.ToJsonString(), StringComparison.Ordinal);
         Assert.NotNull(GetData("meeting.moved")["items"]!["items"]!["properties"]!["idempotentId"]);
         Assert.Contains("apiKey", GetData("permit.issued")["actor"]!.ToJsonString(), StringComparison.Ordinal);
