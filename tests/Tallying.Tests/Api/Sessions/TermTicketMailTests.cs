@@ -239,9 +239,11 @@ public sealed class TermTicketMailTests(MailFixture shared) : IClassFixture<Mail
     public async Task Calendar_OfALongSeries_HasTheNextSixtyExceptForAnySession()
     {
         await Schedule.AddAsync([.. Enumerable.Range(12, 60).Select(week => GetTimes(7 * week))], places: null);
+        var ada = await IssueAsync("ada", new());
         await Schedule.CallOffAsync(_weeks[0], site: "", text: null);
+        AssertSays(await shared.ReadMailAsync(), "ada", "has been called off");
 
-        var every = await ReadCalendarAsync(await IssueAsync("ada", new()));
+        var every = await ReadCalendarAsync(ada);
         var any = await ReadCalendarAsync(await IssueAsync("any", new(Scope: SessionScope.Any)));
 
         Assert.Equal(
