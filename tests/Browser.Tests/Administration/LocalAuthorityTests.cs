@@ -50,6 +50,7 @@ public sealed class LocalAuthorityTests
 
         await desk.ClickAsync("All phones are done");
         await desk.SubmitDialogAsync();
-        await Expect(desk.MainContent).Not.ToContainTextAsync("certificate authority");
+        await Expect(desk.MainContent.Locator(".list[role=status]")).Not.ToContainTextAsync("certificate authority");
+        await Expect(desk.MainContent).Not.ToContainTextAsync(fingerprint);
     }
 }
